@@ -9,6 +9,7 @@ import {
   importRun,
   runRecord,
   seedBrowserStore,
+  waitForPendingWrites,
 } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 
@@ -28,7 +29,7 @@ const STORAGE_FAILURES = [
     script: `IDBFactory.prototype.open = () => {
       const request = new EventTarget();
       request.error = ${domException('UnknownError')};
-      setTimeout(() => request.dispatchEvent(new Event('error')), 50);
+      setTimeout(() => request.dispatchEvent(new Event('error')));
       return request;
     };`,
   },
@@ -86,6 +87,7 @@ describe('browser storage failures', () => {
     const saved = until((command) => command.type === 'createCluster').save();
     await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saved));
     await page.goto('about:blank');
+    await page.clock.install();
     await page.addInitScript(`if (sessionStorage.isHealthy !== 'yes') {
       const get = IDBObjectStore.prototype.get;
       IDBObjectStore.prototype.get = function (key) {
@@ -97,7 +99,9 @@ describe('browser storage failures', () => {
     await storageWarning().waitFor();
     await page.evaluate('globalThis.isReadable = true');
     await setSpeed(page, '60×');
-    await page.waitForTimeout(2500);
+    // This is long enough for two autosaves.
+    await page.clock.runFor(2500);
+    await waitForPendingWrites(page);
     await page.evaluate('sessionStorage.isHealthy = "yes"');
     await page.goto('about:blank');
     await page.goto(`${inject('baseUrl')}#/play/${DEFAULT_LEVEL_ID}`);

@@ -144,10 +144,10 @@ it('a trainee who joins a running shared clock sees the briefing first', async (
 });
 
 /** Creates a course with one open lab, and enters that lab in a browser. */
-async function enterLab(lab: PlannedActivity) {
+async function enterLab(page: Page, lab: PlannedActivity) {
   const course = await CourseClient.create(api, [lab]);
   await course.setState(0, 'open');
-  const anna = await joinClass(await openPage(), server, course.record.pin, 'Anna');
+  const anna = await joinClass(page, server, course.record.pin, 'Anna');
   await button(anna, /^Enter lab/).click();
   return { course, anna, id: course.activities[0] ?? '' };
 }
@@ -168,7 +168,7 @@ async function listAids(page: Page): Promise<readonly string[]> {
 }
 
 it('a lab’s options apply when they change between visits, offline and on the interim debrief', async () => {
-  const { course, anna, id } = await enterLab({ lab: '01-first-cluster', attempts: 2 });
+  const { course, anna, id } = await enterLab(await openPage(), { lab: '01-first-cluster', attempts: 2 });
   await closeBriefing(anna);
   await anna.getByText('2 graded attempts left').waitFor();
   expect(await listAids(anna)).toEqual(['hints', 'coach', 'clusterView']);
@@ -190,10 +190,15 @@ it('a lab’s options apply when they change between visits, offline and on the 
 });
 
 it('a real-time lab starts its clock after the briefing, and the server verifies the run', async () => {
-  const { anna, id } = await enterLab({ lab: '28-the-red-light', realTime: true });
+  const page = await openPage();
+  await page.clock.install();
+  const { anna, id } = await enterLab(page, { lab: '28-the-red-light', realTime: true });
   await anna.getByText('The clock starts when you close the briefing').waitFor();
-  await anna.waitForTimeout(1500);
-  expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 0 } }]);
+  const clock = anna.locator('.top-clock dd');
+  const startTime = await clock.textContent();
+  await anna.clock.runFor(1500);
+  expect(await clock.textContent()).toBe(startTime);
+  await expect.poll(() => api.desks(id)).toMatchObject([{ doubt: null, row: { now: 0 } }]);
   await closeBriefing(anna);
   await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
   expect(await anna.locator('.top-pause').count()).toBe(0);

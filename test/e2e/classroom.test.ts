@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
 import type { DeskOverview, LogEntry } from '#classroom';
-import { closePages, launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { closePages, newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -40,15 +40,11 @@ beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  [browser] = await Promise.all([
-    launchBrowser(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`),
-    server.start(),
-  ]);
+  [browser] = await Promise.all([workerBrowser(), server.start()]);
 });
 
 afterEach(() => closePages(browser));
 afterAll(async () => {
-  await browser.close();
   await server.kill();
   rmSync(folder, { recursive: true, force: true });
 });

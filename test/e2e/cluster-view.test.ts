@@ -14,7 +14,7 @@ import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { sample } from '../support/sample.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun } from '../support/screens/game-page.ts';
+import { importRun, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
@@ -123,14 +123,16 @@ it('paints the same picture after an animated failover as after a reload with re
     return new Uint8Array(UPNG.toRGBA8(UPNG.decode(png.buffer))[0] ?? []);
   };
   const page = await newPage(await workerBrowser(), { reducedMotion: false });
+  await page.clock.install();
   await page.goto(inject('baseUrl'));
   await importRun(page, sceneOf('power-loss', 2));
   await view(page).waitFor();
   while (!(await readObjects(page)).includes('Group EVS1 on NODE2'))
     await page.getByRole('button', { name: /^Step/ }).click();
   const objects = await readObjects(page);
-  // Wait for the slide to end and the run to be saved.
-  await page.waitForTimeout(2500);
+  // The slide ends, and the run is saved.
+  await page.clock.runFor(2500);
+  await waitForPendingWrites(page);
   const animated = await readPixels(page);
   expect(pageProblems(page)).toEqual([]);
   await page.emulateMedia({ reducedMotion: 'reduce' });

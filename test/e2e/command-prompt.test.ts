@@ -172,7 +172,7 @@ async function waitForOutput(page: Page, what: RegExp): Promise<void> {
 
 /** Enters a command line and waits for its output. */
 async function type(page: Page, line: string, prints: RegExp | null): Promise<void> {
-  await page.keyboard.type(line);
+  await page.keyboard.insertText(line);
   await page.keyboard.press('Enter');
   if (prints !== null) await waitForOutput(page, prints);
 }

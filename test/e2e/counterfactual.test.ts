@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
-import { skipAhead, skipButton } from '../support/play/controls.ts';
+import { skipButton } from '../support/play/controls.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { skipUntil } from '../support/play/ui-steps.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
@@ -43,10 +45,7 @@ it('the debrief lists the paused node first and replays the failure with that we
   await skipButton(page).waitFor();
   // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
   const close = page.getByRole('button', { name: 'Close incident…' });
-  while (!(await close.isVisible())) {
-    await skipAhead(page);
-    await page.waitForTimeout(50);
-  }
+  await skipUntil(createPointerDriver(page), close);
   await close.click();
   await page.getByRole('button', { name: 'Close without a diagnosis' }).click();
   await page.getByRole('link', { name: 'View debrief' }).click();

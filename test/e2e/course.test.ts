@@ -188,9 +188,7 @@ async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void
   await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();
 }
 
-it('an instructor runs a course by keyboard, and a trainee follows it on two computers', {
-  timeout: 400_000,
-}, async () => {
+it('an instructor runs a course by keyboard, and a trainee follows it on two computers', async () => {
   const { server } = fixture;
   const instructor = await createCourse();
   const pin = await readDisplayedPin(instructor);
@@ -283,9 +281,7 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('a new instructor sees only their own course, is warned before it expires, and exports a large workbook', {
-  timeout: 200_000,
-}, async () => {
+it('a new instructor sees only their own course, is warned before it expires, and exports a large workbook', async () => {
   const { browser, server } = fixture;
   const page = await signInAsInstructor(browser, server);
   await press(page, 'Add instructor');

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { expect, it } from 'vitest';
+import { expect, inject, it } from 'vitest';
 import { isWindowsRunning, rows } from '#domain/selectors';
 import { createSession, getLevelActivity, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
@@ -16,7 +16,7 @@ import { setSpeed } from '../support/play/controls.ts';
 import { button } from '../support/play/ui-steps.ts';
 import { sampleCovering } from '../support/sample.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -71,8 +71,6 @@ function solve(id: string): Session {
   return play(createSession({ level, seed: SEED }), diagnosedSolutionOf(level, SEED));
 }
 
-const openGame = () => openGamePage(fixture.browser, `${fixture.server.url}/`);
-
 /** Labs of the same kind share their screens, and `current-lab-text.slow.test.ts` checks the text of all. */
 const touredIds = sampleCovering(currentLabIds, (id) => [
   String(getLevelActivity(getBuiltInLevel(id)).hasDiagnosis),
@@ -81,7 +79,7 @@ const touredIds = sampleCovering(currentLabIds, (id) => [
 it.each(touredIds)('no screen of %s mentions email, Exchange or a console that it lacks', async (id) => {
   const level = getBuiltInLevel(id);
   const solved = solve(id);
-  const page = await openGame();
+  const page = await sharedGamePage();
   const session = getLevelActivity(level).hasDiagnosis
     ? wrappingUpSession(id, SEED)
     : solved.fork(solved.log().at(-1)?.at ?? expect.fail());
@@ -97,15 +95,14 @@ it.each(touredIds)('no screen of %s mentions email, Exchange or a console that i
   await new DesktopDriver(page).openScreen(node.name);
   await page.locator('.kvm-panel').getByRole('textbox').waitFor();
   await checkWording(page, `${id} PowerShell`);
-  await page.goto(`${fixture.server.url}/#/settings`);
+  await page.goto(`${inject('baseUrl')}#/settings`);
   await page.getByRole('heading', { name: 'Settings' }).waitFor();
   await checkWording(page, 'settings');
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it.each(touredIds)('neither does the debrief of %s', async (id) => {
-  const page = await openGame();
+  const page = await sharedGamePage();
   await importRun(page, solve(id));
   await page.locator('.moment [data-selection]').first().waitFor({ state: 'attached' });
   if (!getLevelActivity(getBuiltInLevel(id)).hasDiagnosis) {
@@ -117,7 +114,6 @@ it.each(touredIds)('neither does the debrief of %s', async (id) => {
   for (const lesson of getBuiltInLevel(id).texts['en']?.lessons ?? expect.fail())
     expect(text?.split(lesson.replaceAll('`', '')), 'each lesson appears once').toHaveLength(2);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('neither do the team, instructor, presenter and gradebook views', async () => {

@@ -1,19 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import type { Browser, Page } from 'playwright-core';
-import { beforeAll, expect, inject, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { expect, inject, test } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems, VIEWPORTS } from '../support/browser.ts';
 import { playLevelZero } from '../support/play/level-zero.ts';
 import { revealLab } from '../support/screens/course-map.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const baseUrl = inject('baseUrl');
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await workerBrowser();
-});
 
 /** A level in the format of the first release. */
 const RELEASED = 'test/released/levels/05-a-log-that-lies';
@@ -33,8 +29,7 @@ async function chooseZip(page: Page, buffer: Buffer): Promise<void> {
 }
 
 async function openCourse(): Promise<Page> {
-  const page = await newPage(browser);
-  await page.goto(`${baseUrl}#/course`);
+  const page = await sharedDesktopPage('#/course');
   await page.getByRole('heading', { name: 'Custom levels' }).waitFor();
   return page;
 }
@@ -57,7 +52,9 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
   await page.getByRole('heading', { name: title }).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForURL(/#\/play\/own\.00-first-five-minutes/);
-  await playLevelZero(page);
+  await page.setViewportSize(VIEWPORTS.phone);
+  await playLevelZero(page, async () => expect(await axeViolations(page)).toEqual([]));
+  await page.setViewportSize(VIEWPORTS.laptop);
 
   await page.goto(`${baseUrl}#/course`);
   await card.getByText('Gold').waitFor();

@@ -13,6 +13,7 @@ import {
   waitForPendingWrites,
 } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const LEVEL_ID = '55-design-small-office';
 const partNames: Readonly<Record<string, string>> = { ...values.model, ...values.card };
@@ -185,8 +186,7 @@ describe('a design challenge', () => {
     const session = createSession({ level, seed: 1 });
     for (const { design } of listReferenceDesigns(level).slice(0, 1))
       session.submit({ type: 'loadDesign', design });
-    const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
-    await blockRackScene(page);
+    const page = await sharedDesktopPage('#/course');
     await importText(page, JSON.stringify(session.save()));
     await button(page, 'Build and test').click();
     await page.getByText('Largest risk:').waitFor();
@@ -201,6 +201,5 @@ describe('a design challenge', () => {
     expect(shown).toBe(ofNode);
     expect(ofNode).toBeGreaterThan(0);
     expect(ofNode).toBeLessThan(inMaintenance);
-    await page.context().close();
   });
 });

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import { parse } from 'yaml';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { closePages, newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -27,14 +27,14 @@ beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  [browser] = await Promise.all([launchBrowser(), server.start()]);
+  [browser] = await Promise.all([workerBrowser(), server.start()]);
   api = new InstructorClient(server.url);
   await api.signIn(server.password);
   desk = await signInAsInstructor(browser, server);
 });
 
 afterAll(async () => {
-  await browser.close();
+  await closePages(browser);
   await server.kill();
   rmSync(folder, { recursive: true, force: true });
 });

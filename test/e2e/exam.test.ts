@@ -11,6 +11,7 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { menuButton, setSpeed } from '../support/play/controls.ts';
 import { enterCorrectAnswer, findDisplayedQuestion, waitForPictures } from '../support/question-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const { items } = readQuestionBank();
 
@@ -26,8 +27,7 @@ async function endExam(page: Page): Promise<void> {
 }
 
 it('passing an exam by keyboard earns a certificate', async () => {
-  const page = await newPage(await workerBrowser());
-  await page.goto(`${inject('baseUrl')}#/exams`);
+  const page = await sharedGamePage('#/exams');
   await page.getByRole('link', { name: 'Open: Cluster fundamentals' }).press('Enter');
   await page.getByRole('button', { name: 'Start exam' }).press('Enter');
   for (let task = 1; task <= 16; task++) {
@@ -56,7 +56,6 @@ it('passing an exam by keyboard earns a certificate', async () => {
   await page.getByLabel('Name on certificate').fill('Ada Lovelace');
   expect(await findScreenProblems(page, 'certificate')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 const readClock = async (page: Page): Promise<number> =>

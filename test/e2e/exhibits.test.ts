@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ExhibitDefinition } from '#exam';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
-import { launchBrowser, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
+import { closePages, newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -64,13 +64,13 @@ function writeExam(exhibits: readonly ExhibitDefinition[]): void {
 beforeAll(async () => {
   for (const name of ['exams', 'items']) mkdirSync(join(folder, name));
   server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  [browser] = await Promise.all([launchBrowser(), server.start()]);
+  [browser] = await Promise.all([workerBrowser(), server.start()]);
   api = new InstructorClient(server.url);
   await api.signIn(server.password);
 });
 
 afterAll(async () => {
-  await browser.close();
+  await closePages(browser);
   await server.kill();
   rmSync(folder, { recursive: true, force: true });
 });

@@ -97,7 +97,7 @@ describe('after a failed download', () => {
     await dialog.getByRole('button', { name: 'Save report' }).click();
     const path = await (await download).path();
     expect(readFileSync(path, 'utf8')).not.toContain(new URL(page.url()).host);
-    expect(replayWithCli(path)).toMatchObject({
+    expect(await replayWithCli(path)).toMatchObject({
       hash,
       problem: { screen: 'skills', error: expect.stringContaining('Failed to fetch') },
     });
@@ -149,9 +149,10 @@ describe('after a failed download', () => {
     await waitForPlayableRoom();
     const blocked = await blockFiles(page, files);
     const failed = page.waitForEvent('requestfailed', (request) => files.test(request.url()));
-    const audioLoaded = page.waitForResponse(
-      (response) => response.ok() && response.url().endsWith('sprite.wav'),
-    );
+    let isAudioLoaded = false;
+    page.on('response', (response) => {
+      isAudioLoaded ||= response.ok() && response.url().endsWith('sprite.wav');
+    });
     await page.keyboard.press('Shift');
     await failed;
     await blocked.restore();
@@ -159,7 +160,7 @@ describe('after a failed download', () => {
       .poll(
         async () => {
           await page.keyboard.press('Shift');
-          return Promise.race([audioLoaded.then(() => true), page.waitForTimeout(200).then(() => false)]);
+          return isAudioLoaded;
         },
         { timeout: 30_000 },
       )

@@ -2,7 +2,7 @@ import { expect, inject, it } from 'vitest';
 import { hasFirefox } from '../support/find-firefox.ts';
 import { openFirefoxTab } from '../support/firefox-tab.ts';
 
-it.runIf(hasFirefox())('level 00 can be completed in Firefox', { timeout: 180_000 }, async () => {
+it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
   const tab = await openFirefoxTab(`${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`);
   await tab.click('[aria-label="Turn off coach"]');
   await tab.click('.room-wiring');

@@ -42,14 +42,14 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
   return [...problems, ...lab.problems];
 }
 
-it.each(setups)('a beginner completes the first module (%s)', { timeout: 300_000 }, async (_name, setup) => {
+it.each(setups)('a beginner completes the first module (%s)', async (_name, setup) => {
   const page = await openLearnerPage(setup);
   expect([...(await completeFirstModule(page, setup)), ...pageProblems(page)]).toEqual([]);
 });
 
 // The labs and the pages between them also have their own tests, so only the soak run joins them up.
 if (isFullSweep())
-  it('Continue leads to a self-built cluster that survives a failure', { timeout: 900_000 }, async () => {
+  it('Continue leads to a self-built cluster that survives a failure', async () => {
     const setup = { input: 'mouse' } as const;
     const page = await openLearnerPage(setup);
     await completeFirstModule(page, setup);

@@ -28,7 +28,6 @@ const desktopRuns = isFullSweep() ? coachedLevels.map((id) => [id, 'desktop'] as
 
 it.each([...TIGHT_RUNS, ...desktopRuns])(
   'a new trainee earns gold in %s by following only the coach, which never covers its subject (%s)',
-  { timeout: 180_000 },
   async (id, name) => {
     const setup = setups[name];
     // With this seed, the colleague in level 52 enters a wrong DNS server.

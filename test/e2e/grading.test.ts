@@ -162,9 +162,7 @@ function recordLatePolls(trainee: Page): readonly string[] {
   return urls;
 }
 
-it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
-  timeout: 300_000,
-}, async () => {
+it('a graded case warns before it costs points, and the instructor adjusts and explains the total', async () => {
   const { browser, server } = fixture;
   const api = new InstructorClient(server.url);
   await api.signIn(server.password);
@@ -233,9 +231,7 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   expect(pageProblems(instructor)).toEqual([]);
 });
 
-it('the instructor sees a run’s variants by name, and an open fault dialog follows the class', {
-  timeout: 120_000,
-}, async () => {
+it('the instructor sees a run’s variants by name, and an open fault dialog follows the class', async () => {
   const { browser, server } = fixture;
   const api = new InstructorClient(server.url);
   await api.signIn(server.password);

@@ -10,6 +10,8 @@ import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { clickMarker, createRepairDriver, dragBetween } from '../support/play/rack-pointer.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { button, completedObjective, selectSpeed, skipUntil } from '../support/play/ui-steps.ts';
+import { exportRun } from '../support/screens/game-page.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const MOUSE = { input: 'mouse', viewport: SMALL_LAPTOP } as const;
 
@@ -22,7 +24,10 @@ async function openLab(
   const level = getBuiltInLevel(id);
   let seed = 1;
   while (!variants.every((variant) => instantiateLevel(level, seed).drawn?.includes(variant))) seed += 1;
-  const page = await openLearnerPage(setup, `#/play/${id}?seed=${seed}`);
+  const route = `#/play/${id}?seed=${seed}`;
+  // Touch input and animations are settings of a page, so they need their own.
+  const isShared = setup.hasTouch === undefined && setup.reducedMotion === undefined;
+  const page = await (isShared ? sharedGamePage(route, setup.viewport) : openLearnerPage(setup, route));
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
   if (setup.input === 'keyboard') return createKeyboardDriver(page);
   const driver = createPointerDriver(page);
@@ -57,17 +62,40 @@ async function expectGold(driver: UiDriver): Promise<void> {
   expect(pageProblems(page)).toEqual([]);
 }
 
-it.each([
-  ['dragging', MOUSE],
-  ['keyboard', LEARNER_SETUPS.keyboard],
-  ['touch', LEARNER_SETUPS.touch],
-  ['dragging without WebGL', LEARNER_SETUPS.noWebgl],
-] as const)('a drive is replaced by %s', async (_, setup) => {
+async function openDriveLab(setup: LearnerSetup): Promise<UiDriver> {
   const driver = await openLab('61-replace-a-drive', [], setup);
   await driver.page.locator('.coach-bubble').waitFor();
   await checkMessages(driver.page);
   await driver.press(button(driver.page, 'Turn off coach'));
+  return driver;
+}
+
+it.each([
+  ['dragging', MOUSE],
+  ['keyboard', LEARNER_SETUPS.keyboard],
+] as const)('a drive is replaced by %s', async (_, setup) => {
+  const driver = await openDriveLab(setup);
   await swap(driver, 'ARRAY1/bay5', 72);
+  await expectGold(driver);
+});
+
+it.each([
+  ['dragging with animations', { input: 'mouse', reducedMotion: false }],
+  ['touch', LEARNER_SETUPS.touch],
+] as const)('a drive is replaced by %s, and an occupied bay gives its reason', async (_, setup) => {
+  const driver = await openDriveLab(setup);
+  const { page } = driver;
+  await driver.installPart('ARRAY1/bay5', { sizeGb: 72 });
+  await page
+    .getByText(/already|occupied/)
+    .first()
+    .waitFor();
+  await page.keyboard.press('Escape');
+  await swap(driver, 'ARRAY1/bay5', 72);
+  expect((await exportRun(page)).log.map(({ command }) => command)).toEqual([
+    { type: 'removePart', part: 'ARRAY1/bay5' },
+    { type: 'installPart', part: 'ARRAY1/bay5', sizeGb: 72 },
+  ]);
   await expectGold(driver);
 });
 
@@ -114,4 +142,18 @@ it('a breaker is reset after its overload is removed', async () => {
   await page.getByRole('dialog').getByRole('combobox').last().selectOption({ label: 'FEED-A' });
   await driver.press(button(page.getByRole('dialog'), 'Call'));
   await expectGold(driver);
+});
+
+it('a server and a card go from the cart into the rack, and a click selects the card', async () => {
+  const { page } = await openLab('09-from-the-catalogue', [], { input: 'mouse' });
+  await dragBetween(page, ['cart-item', 'device:server-2u-pci'], ['unit', 'A/9']);
+  await page
+    .getByText(/was installed in rack A/)
+    .first()
+    .waitFor();
+  await dragBetween(page, ['cart-item', 'card:hba'], ['slot', 'NODE2/2']);
+  await page.getByText('The card was installed in slot 2 of NODE2.').first().waitFor();
+  await clickMarker(page, ['part', 'NODE2/hba1']);
+  await page.getByRole('heading', { name: /HBA1/ }).waitFor();
+  expect(pageProblems(page)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import type { ClassRecord } from '#classroom';
 import type { ExamSessionOverview, HostedExamResult } from '#exam';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { closePages, newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { runEvidenceCommand } from '../support/class/evidence-command.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -30,11 +30,11 @@ beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  [browser] = await Promise.all([launchBrowser(), server.start()]);
+  [browser] = await Promise.all([workerBrowser(), server.start()]);
 });
 
 afterAll(async () => {
-  await browser.close();
+  await closePages(browser);
   await server.kill();
   rmSync(folder, { recursive: true, force: true });
 });

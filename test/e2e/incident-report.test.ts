@@ -3,24 +3,17 @@ import { expect, inject, it } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
 import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import {
-  blockRackScene,
-  expandDebrief,
-  exportRun,
-  importRun,
-  openGamePage,
-  reloadAtRoute,
-} from '../support/screens/game-page.ts';
+import { expandDebrief, exportRun, importRun, reloadAtRoute } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 const CASE = '06-somebody-elses-cluster';
 const SERVER_SCREEN = '.kvm-panel';
 
-const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function pinFromEachConsole(page: Page, node: string): Promise<void> {
@@ -45,11 +38,9 @@ async function pinFromEachConsole(page: Page, node: string): Promise<void> {
   await page.getByRole('button', { name: 'Rack', exact: true }).click();
 }
 
-it('a trainee pins evidence, wraps up a case and is credited with the diagnosis', {
-  timeout: 300_000,
-}, async () => {
+it('a trainee pins evidence, wraps up a case and is credited with the diagnosis', async () => {
   const session = sessionBeforeWrapUp(CASE, 1);
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, session);
   await pinFromEachConsole(page, 'NODE2');
   const evidence = page.getByRole('region', { name: 'Evidence' });
@@ -85,11 +76,10 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   await page.getByText('Output of cluster').click();
   await page.getByText(/>cluster node/).waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('real-time mode is chosen in the briefing, cannot be paused and survives a reload', async () => {
-  const page = await open(`#/brief/${CASE}`);
+  const page = await sharedGamePage(`#/brief/${CASE}`);
   await page.getByRole('checkbox', { name: 'Real-time mode' }).check();
   expect(await findScreenProblems(page, 'briefing of a case')).toEqual([]);
   await button(page, 'Enter the rack room').click();
@@ -108,15 +98,13 @@ it('real-time mode is chosen in the briefing, cannot be paused and survives a re
   await page.goto(`${inject('baseUrl')}#/play/${CASE}`);
   await expectRunningClock();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('a trainee answers a call with a status update', async () => {
   const session = createSession({ level: getBuiltInLevel(CASE), seed: 1 });
   session.submit({ type: 'offlineGroup', group: 'EVS1' });
   session.advanceTo(ms(minutes(4)));
-  const page = await open();
-  await blockRackScene(page);
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   await button(page, 'Reply to Sales').press('Enter');
   await page.getByRole('radio', { name: 'The incident is resolved.' }).check();
@@ -126,5 +114,4 @@ it('a trainee answers a call with a status update', async () => {
   await page.getByText(/^You, .*: We are investigating the problem\.$/).waitFor();
   await button(page, 'Reply to Sales').click();
   expect(await findScreenProblems(page, 'status update', 'dialog')).toEqual([]);
-  await page.context().close();
 });

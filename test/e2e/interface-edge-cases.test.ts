@@ -112,8 +112,8 @@ describe('interface edge cases', () => {
       await page.goto(`${inject('baseUrl')}#/course`);
       await page.getByRole('heading', { level: 1 }).waitFor();
     }
-    // A duplicate player would be created shortly after the key press.
-    await page.waitForTimeout(500);
+    // A duplicate player would be created before the audio has loaded.
+    await expect.poll(() => page.evaluate('Howler._howls.at(-1).state()')).toBe('loaded');
     expect(await page.evaluate(players)).toBe(1);
     await page.context().close();
   });

@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
-import { describe, expect, it } from 'vitest';
-import { pageProblems } from '../support/browser.ts';
+import { describe, expect, inject, it } from 'vitest';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { exportRun, importRun, openWithFakeClock } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand, sessionNearEvent } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { openClusterAdministrator } from '../support/screens/tours/cluster.ts';
@@ -14,14 +14,14 @@ async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
   await page.mouse.move(start.x + 60, start.y + start.height / 2);
   await page.mouse.down();
   // Hold the button as a slow user would.
-  await page.waitForTimeout(600);
+  await page.clock.fastForward(600);
   await page.mouse.move(end.x + 40, end.y + end.height / 2, { steps: 6 });
   await page.mouse.up();
 }
 
 describe('keyboard and mouse input works as in the real consoles', () => {
   it('F5 refreshes only the list, groups and resources can be dragged, and a click does not deselect', async () => {
-    const page = await sharedDesktopPage();
+    const page = await openWithFakeClock(await workerBrowser(), inject('baseUrl'));
     const built = sessionNearEvent('fault.struck', -300_000);
     await importRun(page, built);
     const desk = new DesktopDriver(page);

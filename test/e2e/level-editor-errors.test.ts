@@ -1,12 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, inject, test } from 'vitest';
-import { pageProblems } from '../support/browser.ts';
-import { exportRun, waitForPendingWrites } from '../support/screens/game-page.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { exportRun, openWithFakeClock, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
-async function createLevel(template?: string): Promise<Page> {
-  const page = await sharedDesktopPage('#/course');
+async function createLevel(template?: string, courseMap?: Page): Promise<Page> {
+  const page = courseMap ?? (await sharedDesktopPage('#/course'));
   if (template !== undefined)
     await page.locator('select', { has: page.getByText('Blank level') }).selectOption(template);
   await page.getByRole('button', { name: 'Create level' }).click();
@@ -150,7 +150,8 @@ test('two tabs keep each other’s edits, and a preview plays the edited level',
 });
 
 test('a level that is deleted in another tab during an edit stays deleted', async () => {
-  const page = await createLevel('02-two-of-everything');
+  const page = await openWithFakeClock(await workerBrowser(), inject('baseUrl'), '#/course');
+  await createLevel('02-two-of-everything', page);
   const other = await page.context().newPage();
   await other.goto(`${inject('baseUrl')}#/course`);
   await other.getByRole('button', { name: 'Delete' }).click();
@@ -161,7 +162,7 @@ test('a level that is deleted in another tab during an edit stays deleted', asyn
   await other.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Create level' }).waitFor();
   // The editor checks the level half a second after the last edit.
-  await page.evaluate('new Promise((done) => setTimeout(done, 1000))');
+  await page.clock.runFor(1000);
   await waitForPendingWrites(page);
   expect(await page.getByText('Still being edited').count()).toBe(0);
   expect(pageProblems(page)).toEqual([]);

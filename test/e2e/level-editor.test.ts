@@ -7,6 +7,7 @@ import { setSpeed } from '../support/play/controls.ts';
 import { CABLES } from '../support/play/level-one.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const baseUrl = inject('baseUrl');
 let browser: Browser;
@@ -53,7 +54,8 @@ async function prepareStart(page: Page): Promise<void> {
   await press(page, 'Record setup steps');
   await createPointerDriver(page).pressPower('NODE2');
   await setSpeed(page, '60×');
-  await page.waitForTimeout(5_000);
+  await press(page, 'NODE2 screen');
+  await page.getByText('No signal').waitFor();
   await backToEditor(page);
   await press(page, 'Apply');
   await page.getByText('1 custom setup step runs after the preset.').waitFor();
@@ -127,8 +129,7 @@ test('a new level is created, validated, exported and completed in another brows
 });
 
 test('the Active Directory faults start with a target that they can affect', async () => {
-  const page = await newPage(browser);
-  await page.goto(`${baseUrl}#/course`);
+  const page = await sharedDesktopPage('#/course');
   await press(page, 'Create level');
   await press(page, 'Add fault');
   const kind = page.getByRole('combobox').filter({ has: page.locator('option[value=objectDeleted]') });
@@ -137,12 +138,10 @@ test('the Active Directory faults start with a target that they can affect', asy
   await expect.poll(() => readField('Resource')).toBe('EVS1 Network Name');
   await kind.selectOption('controllerRestart');
   await expect.poll(() => readField('Device')).toBe('DC1');
-  await page.context().close();
 });
 
 test('client access and firewall settings are edited in a copy of level 50', async () => {
-  const page = await newPage(browser);
-  await page.goto(`${baseUrl}#/course`);
+  const page = await sharedDesktopPage('#/course');
   await page.locator('select', { has: page.getByText('Blank level') }).selectOption('50-webmail-tickets');
   await press(page, 'Create level');
   const field = (name: string) => page.getByRole('textbox', { name, exact: true });
@@ -168,12 +167,10 @@ test('client access and firewall settings are edited in a copy of level 50', asy
   expect(await field('Behind the router').inputValue()).toBe('3');
   expect(await page.getByRole('checkbox', { name: 'Heartbeats' }).isChecked()).toBe(true);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 test('a copy of a current cluster lab keeps its generation when its users are edited', async () => {
-  const page = await newPage(browser);
-  await page.goto(`${baseUrl}#/course`);
+  const page = await sharedDesktopPage('#/course');
   await page.locator('select', { has: page.getByText('Blank level') }).selectOption('70-patch-with-a-drain');
   await press(page, 'Create level');
   const users = page.getByRole('textbox', { name: 'Users', exact: true });
@@ -183,5 +180,4 @@ test('a copy of a current cluster lab keeps its generation when its users are ed
   await press(page, 'Preview');
   await page.getByText(/750/).first().waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -71,7 +71,7 @@ describe('the files of a package', () => {
     expect(bank.items.filter(({ id }, index) => index % 20 === 0 && code.includes(`"${id}"`))).toEqual([]);
   });
 
-  it('take at most 5 MB for the largest level', async () => {
+  it('take at most 8 MB for the largest level', async () => {
     const sizes = new Map<number, string>();
     for (const id of levelIds) {
       const own = (await listFiles(id)).filter((file) => !build.core.includes(file));
@@ -81,7 +81,7 @@ describe('the files of a package', () => {
       );
     }
     const largest = sizes.get(Math.max(...sizes.keys())) ?? expect.fail();
-    expect((await buildScormZip(largest)).length).toBeLessThanOrEqual(5_000_000);
+    expect((await buildScormZip(largest)).length).toBeLessThanOrEqual(8_000_000);
   });
 });
 

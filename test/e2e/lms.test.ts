@@ -1,13 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { FrameLocator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import type { CompactRun } from '#lms';
 import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
 import { pageProblems } from '../support/browser.ts';
 import type { LmsServer } from '../support/lms/lms-server.ts';
 import { openLms, startLms } from '../support/lms/start-lms.ts';
-import { openWiringList, setSpeed } from '../support/play/controls.ts';
+import { openWiringList, skipAhead } from '../support/play/controls.ts';
 
 const readSuspendEntries = (lms: LmsServer) => unpackSuspendEntries(String(lms.stored?.cmi['suspend_data']));
 
@@ -16,9 +17,20 @@ const listStoredKeys = (lms: LmsServer) => readSuspendEntries(lms).map(({ key })
 const core = (lms: LmsServer) =>
   lms.stored?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
 
+/** Checks that the package of a single level or exam links only to pages that it includes. */
+async function expectOwnLinksOnly(game: FrameLocator, home: string, start: string): Promise<void> {
+  await game.getByRole('button', { name: start }).waitFor();
+  expect(await game.getByRole('link').allTextContents()).toEqual(['Skip to content', home, 'Settings']);
+  await game.getByRole('link', { name: 'Settings' }).click();
+  await game.getByRole('heading', { name: 'Settings' }).waitFor();
+  await game.getByRole('link', { name: home }).click();
+  await game.getByRole('button', { name: start }).waitFor();
+}
+
 it('a level started in an LMS resumes on another computer and reports its grade after an outage', async () => {
   const lms = await startLms('00-first-five-minutes');
   const first = await openLms(lms);
+  await expectOwnLinksOnly(first.game, 'Briefing', 'Enter the rack room');
   await first.game.getByRole('button', { name: 'Enter the rack room' }).click();
   await openWiringList(first.game);
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
@@ -40,9 +52,9 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await game.getByText('has not received your latest result yet').waitFor();
   lms.isDown = false;
   await game.getByText('Your progress is saved on the learning platform.').waitFor();
-  // Each significant event resets the speed.
-  const speedUp = () => setSpeed(game, '60×');
-  await expect.poll(() => speedUp().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
+  const debrief = game.getByRole('link', { name: 'View debrief' });
+  while (!(await debrief.isVisible())) await skipAhead(game);
+  await expect.poll(() => core(lms).lesson_status, { timeout: 60_000 }).toBe('passed');
   expect(core(lms).score.raw).toBe('100');
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);
 });
@@ -62,20 +74,6 @@ it('a design challenge fits below the status bar, and is completed when its desi
   await game.getByRole('button', { name: 'Submit', exact: true }).click();
   await expect.poll(() => core(lms)).toMatchObject({ lesson_status: 'passed', score: { raw: '70' } });
   expect(pageProblems(page)).toEqual([]);
-});
-
-it.each([
-  ['level', '00-first-five-minutes', 'Briefing', 'Enter the rack room'],
-  ['exam', 'clusters-in-brief', 'Exam', 'Start exam'],
-])('a single %s package links only to pages that it includes', async (_kind, id, home, start) => {
-  const lms = await startLms(id);
-  const { game } = await openLms(lms);
-  await game.getByRole('button', { name: start }).waitFor();
-  expect(await game.getByRole('link').allTextContents()).toEqual(['Skip to content', home, 'Settings']);
-  await game.getByRole('link', { name: 'Settings' }).click();
-  await game.getByRole('heading', { name: 'Settings' }).waitFor();
-  await game.getByRole('link', { name: home }).click();
-  await game.getByRole('button', { name: start }).waitFor();
 });
 
 it.each(['1.2', '2004'] as const)(
@@ -105,6 +103,7 @@ it.each(['1.2', '2004'] as const)(
 it('an exam with one sitting cannot be retaken, and a review shows only the recorded result', async () => {
   const lms = await startLms('clusters-in-brief', '--one-sitting');
   const { page, game } = await openLms(lms);
+  await expectOwnLinksOnly(game, 'Exam', 'Start exam');
   await game.getByRole('button', { name: 'Start exam' }).click();
   await game.getByRole('button', { name: 'End exam' }).click();
   await game.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();

@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
-import { newPage, pageProblems } from '../support/browser.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { compiledProgram } from '../support/class/compiled-program.ts';
 import { startLtiSite } from '../support/class/lti-browser.ts';
 import { DEEP_LINKING } from '../support/class/lti-platform.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
-const { folder, server, platform, browser, close } = await startLtiSite(false);
+const { folder, server, platform, close } = await startLtiSite(false);
 afterAll(close);
 
 async function run(...args: readonly string[]): Promise<string> {
@@ -16,7 +16,7 @@ async function run(...args: readonly string[]): Promise<string> {
 }
 
 async function register(): Promise<void> {
-  const page = await newPage(browser);
+  const page = await newPage(await workerBrowser());
   const url = platform.registrationUrl(/http\S+/.exec(await run('lti-register'))?.[0] ?? '');
   await page.goto(`${platform.url}/keys`);
   await page.evaluate("addEventListener('message', ({ data }) => { document.title = data.subject; })");
@@ -34,7 +34,7 @@ async function register(): Promise<void> {
 
 it('an administrator registers an LMS, an instructor adds a lab and an exam, and a learner starts the exam', async () => {
   await register();
-  const page = await newPage(browser);
+  const page = await newPage(await workerBrowser());
   const logIn = `${server.url}/lti/login?${new URLSearchParams({ iss: platform.url, login_hint: 't' })}`;
   platform.browserLaunch = platform.deepLinking();
   await page.goto(logIn);

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, expect, it, onTestFinished } from 'vitest';
-import { closePages, newPage, pageProblems } from '../support/browser.ts';
+import { closePages, launchBrowser, newPage, pageProblems, TEST_HOSTS_FLAG } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { startLtiSite } from '../support/class/lti-browser.ts';
 import { closeBriefing } from '../support/class/pages.ts';
@@ -9,13 +9,13 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 /** The LMS is on a different site from the class server, so the embedded level receives no cookies. */
 const HOST = 'lms.test';
 
-const { server, platform, browser, close } = await startLtiSite(
-  true,
-  `--host-resolver-rules=MAP ${HOST} 127.0.0.1`,
-  '--test-third-party-cookie-phaseout',
-);
+const [{ server, platform, close }, browser] = await Promise.all([
+  startLtiSite(true),
+  launchBrowser(TEST_HOSTS_FLAG, '--test-third-party-cookie-phaseout'),
+]);
 afterEach(() => closePages(browser));
 afterAll(close);
+afterAll(() => browser.close());
 
 it('an anonymous learner plays in a course frame, chooses a name and keeps their seat after a reload', async () => {
   const page = await newPage(browser);

@@ -16,9 +16,7 @@ import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** Plays level 13 from the course map until the former quorum disk fails. */
 describe('a majority node set', () => {
-  it('is configured in Cluster Administrator and survives the disk failure without downtime (T-3, Q-5)', {
-    timeout: 180_000,
-  }, async () => {
+  it('is configured in Cluster Administrator and survives the disk failure without downtime (T-3, Q-5)', async () => {
     const page = await sharedDesktopPage();
     await page.setViewportSize(VIEWPORTS.phone);
     const driver = createPointerDriver(page);

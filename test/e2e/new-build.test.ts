@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
 import { openWiringList } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
@@ -17,7 +17,7 @@ describe('an open page after a new build is deployed', () => {
   let address: DeploymentProxy;
   let page: Page;
   beforeAll(async () => {
-    browser = await launchBrowser(`--host-resolver-rules=MAP ${LAN} 127.0.0.1`);
+    browser = await workerBrowser();
   });
   beforeEach(async () => {
     address = await startDeploymentProxy(inject('baseUrl'));
@@ -30,8 +30,6 @@ describe('an open page after a new build is deployed', () => {
     await page.context().close();
     await address.close();
   });
-
-  afterAll(() => browser.close());
 
   const waitForNewBuild = () =>
     page.waitForFunction(() =>

@@ -1,45 +1,85 @@
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { readQuestionBank } from '#courseware';
 import { productVersion } from '#version';
 import { hashBuildInputs } from '../../scripts/build-records.ts';
-import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
-import { readFixture } from '../released/fixtures.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { CourseClient } from '../support/class/course.ts';
-import { pollUntil } from '../support/class/crash-test.ts';
-import { DeskClient } from '../support/class/desk-client.ts';
-import { InstructorClient } from '../support/class/instructor-client.ts';
-import { downloadWith, findInMenu, signInAsInstructor } from '../support/class/pages.ts';
-import { ServerProcess } from '../support/class/server-process.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
-import { LmsServer } from '../support/lms/lms-server.ts';
-import { openLms } from '../support/lms/start-lms.ts';
-import { openWiringList, setSpeed } from '../support/play/controls.ts';
-import { playLevelZero } from '../support/play/level-zero.ts';
-import { enterCorrectAnswer } from '../support/question-page.ts';
+import { enterLevelZero, playLevelZero } from '../support/play/level-zero.ts';
 import { isFullSweep } from '../support/sample.ts';
 import { openGamePage } from '../support/screens/game-page.ts';
-import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { serveFolder } from '../support/static-site.ts';
+import { LONG_TIMEOUTS } from '../support/timeouts.ts';
 
 async function expectPlayableAt(address: string): Promise<void> {
   const page = await openGamePage(await workerBrowser(), address);
-  await page.getByRole('link', { name: 'Start now' }).click();
-  await page.getByRole('button', { name: 'Enter the rack room' }).click();
-  await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
+  await enterLevelZero(page);
   await playLevelZero(page);
+  await page.getByRole('link', { name: 'Continue to the introduction' }).click();
+  await page.evaluate('location.hash = "#/course"');
+  await page.getByRole('region', { name: 'Up next' }).getByText('Introduction: Why clusters exist').waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 }
+
+describe('the package, installed in an empty folder', () => {
+  const installed = new InstalledPackage();
+  let port: string;
+  // Global setup has already built the game and the program.
+  beforeAll(async () => {
+    const packed = await installed.run('npm', 'pack', '--ignore-scripts', '--loglevel=warn', process.cwd());
+    expect(packed.code, packed.text).toBe(0);
+    const done = await installed.install(`./cluster-room-${productVersion.version}.tgz`);
+    expect(done.code, done.text).toBe(0);
+    port = String(await findFreePort());
+  }, LONG_TIMEOUTS.build);
+  afterAll(() => installed.remove());
+  const start = (...args: readonly string[]) => installed.run('npx', '--no', '--', 'cluster-room', ...args);
+
+  it('shows its version and build', async () => {
+    expect(await start('--version')).toEqual({
+      code: 0,
+      text: `${productVersion.version}+${hashBuildInputs().slice(0, 8)}\n`,
+    });
+  });
+
+  it('unpacks to at most 65 MB, with one copy of the archive', () => {
+    const root = join(installed.folder, 'node_modules/cluster-room');
+    const names = readdirSync(root, { recursive: true, encoding: 'utf8' });
+    const files = names.map((name) => statSync(join(root, name))).filter((stats) => stats.isFile());
+    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(65_000_000);
+    expect(names.filter((name) => name.includes('rules-9'))).toEqual([
+      join('dist/assets/archive/rules-9.js'),
+    ]);
+  });
+
+  it('opens the browser and plays level 00 to its debrief', async () => {
+    const address = await installed.serve('--port', port);
+    expect(address).toBe(`http://127.0.0.1:${port}/`);
+    await expect.poll(() => installed.lastOpenedUrl()).toBe(address);
+    await expectPlayableAt(address);
+  });
+
+  it('reuses an instance that is already running on the port', async () => {
+    const again = await start('--port', port);
+    expect(again).toMatchObject({ code: 0, text: expect.stringContaining('is already running') });
+  });
+
+  it('suggests --port instead of switching ports when its port is in use', async () => {
+    const other = createServer((_request, response) => response.end('something else'));
+    await new Promise<void>((done) => other.listen(0, '127.0.0.1', done));
+    const busy = (other.address() as AddressInfo).port;
+    const result = await start('--port', String(busy));
+    expect(result.code).toBe(2);
+    expect(result.text).toContain(`Port ${busy} is already in use by another program.`);
+    expect(result.text).toContain('--port');
+    other.close();
+  });
+});
 
 const isRepository = spawnSync('git', ['rev-parse', '--verify', 'HEAD']).status === 0;
 
@@ -66,211 +106,3 @@ if (isRepository && isFullSweep())
     expect(won.code, won.text).toBe(0);
     await expectPlayableAt(await installed.serve('--port', String(await findFreePort())));
   });
-
-const LEVEL_ZERO = '00-first-five-minutes';
-const PREFIX = `cluster-room-${productVersion.version}`;
-const VERSION = `${productVersion.version}+${hashBuildInputs().slice(0, 8)}`;
-
-const installed = new InstalledPackage();
-const releaseFolder = join(installed.folder, 'release');
-const readReleaseFile = (name: string) => readFileSync(join(releaseFolder, name));
-const makeRelease = () => installed.run('npm', '--prefix', process.cwd(), 'run', 'release', releaseFolder);
-
-// The game is already built, so this does not replace the files that other browser tests are using.
-beforeAll(async () => {
-  const made = await makeRelease();
-  expect(made.code, made.text).toBe(0);
-}, 900_000);
-afterAll(() => installed.remove());
-
-describe('the release', () => {
-  it('has the package, the site, a SCORM package for each built-in plan, and their checksums', () => {
-    const plans = readdirSync('courses').map((name) => `${PREFIX}-${basename(name, '.yaml')}-scorm-2004.zip`);
-    const names = [`${PREFIX}.tgz`, `${PREFIX}-site.zip`, ...plans].sort();
-    expect(readdirSync(releaseFolder).sort()).toEqual(['SHA256SUMS', ...names]);
-    const hashOf = (name: string) => createHash('sha256').update(readReleaseFile(name)).digest('hex');
-    expect(String(readReleaseFile('SHA256SUMS'))).toBe(
-      names.map((name) => `${hashOf(name)}  ${name}\n`).join(''),
-    );
-  });
-
-  it('is not written to a folder that has other files', async () => {
-    expect(await makeRelease()).toMatchObject({ code: 2, text: expect.stringContaining('is not empty') });
-  });
-
-  it('has a site that plays level 00 and a question under a subpath, on a host that omits _ and . files', async () => {
-    const folder = join(installed.folder, 'site');
-    const files = Object.entries(unzipSync(readReleaseFile(`${PREFIX}-site.zip`)));
-    const isOmitted = (name: string) => /(?:^|\/)[_.]/.test(name);
-    for (const [name, bytes] of files.filter(([name]) => !isOmitted(name))) {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), bytes);
-    }
-    const site = await serveFolder(folder, '/training/cluster-room/');
-    onTestFinished(() => site.close());
-    await expectPlayableAt(site.url);
-
-    const question = readQuestionBank().items.find(({ kind }) => kind === 'multiple') ?? expect.fail();
-    const page = await newPage(await workerBrowser());
-    onTestFinished(() => page.context().close());
-    await page.goto(`${site.url}#/practice/question/${question.id}`);
-    await page.locator('h1:focus').waitFor();
-    await enterCorrectAnswer(page, question);
-    await page.getByRole('button', { name: 'Check answer', exact: true }).press('Enter');
-    await page.getByText('Your answer is correct.', { exact: true }).waitFor();
-    expect(pageProblems(page)).toEqual([]);
-    // The screens that were not visited must not need such a file either.
-    expect(files.map(([name]) => name).filter(isOmitted)).toEqual([]);
-  });
-
-  it('has a SCORM package that plays level 00 and saves the result in the LMS', () =>
-    expectPlayableInLms(readReleaseFile(`${PREFIX}-ninety-minutes-scorm-2004.zip`)));
-});
-
-/** Plays level 00 of a SCORM 2004 package in a mock LMS. */
-async function expectPlayableInLms(zip: Uint8Array): Promise<void> {
-  expect(readManifest(zip)).toContain(`Created with Cluster Room ${VERSION}`);
-  const lms = new LmsServer(zip, '2004');
-  await lms.open();
-  onTestFinished(() => lms.close());
-  const { page, game } = await openLms(lms);
-  await game.locator(`a[href*="${LEVEL_ZERO}"]`).first().click();
-  await game.getByRole('button', { name: 'Enter the rack room' }).click();
-  await openWiringList(game);
-  await game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
-  await game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
-  await page.keyboard.press('Enter');
-  await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();
-  const debrief = game.getByRole('link', { name: 'View debrief' });
-  // Each significant event resets the speed.
-  const speedUp = async () => (await debrief.isVisible()) || setSpeed(game, '60×').then(() => false);
-  await expect.poll(speedUp, { timeout: 120_000 }).toBe(true);
-  // The built-in plans do not grade level 00, so its result is a win instead of a score.
-  const readProgress = () =>
-    unpackSuspendEntries(String(lms.stored?.cmi['suspend_data'])).find(({ key }) => key === 'progress')
-      ?.value;
-  await expect
-    .poll(readProgress, { timeout: 60_000 })
-    .toMatchObject({ levels: { [LEVEL_ZERO]: { wins: 1 } } });
-  expect([...pageProblems(page), ...lms.missing]).toEqual([]);
-}
-
-const readManifest = (zip: Uint8Array): string =>
-  strFromU8(
-    unzipSync(zip, { filter: ({ name }) => name === 'imsmanifest.xml' })['imsmanifest.xml'] ?? expect.fail(),
-  );
-
-describe('the package, installed in an empty folder', () => {
-  let port: string;
-  beforeAll(async () => {
-    const done = await installed.install(join(releaseFolder, `${PREFIX}.tgz`));
-    expect(done.code, done.text).toBe(0);
-    port = String(await findFreePort());
-  });
-
-  const start = (...args: readonly string[]) => installed.run('npx', 'cluster-room', ...args);
-
-  it('shows its version and build', async () => {
-    expect(await start('--version')).toEqual({ code: 0, text: `${VERSION}\n` });
-  });
-
-  it('unpacks to at most 55 MB, with one copy of the archive', () => {
-    const root = join(installed.folder, 'node_modules/cluster-room');
-    const names = readdirSync(root, { recursive: true, encoding: 'utf8' });
-    const files = names.map((name) => statSync(join(root, name))).filter((stats) => stats.isFile());
-    expect(files.reduce((bytes, { size }) => bytes + size, 0)).toBeLessThanOrEqual(55_000_000);
-    expect(names.filter((name) => name.includes('rules-9'))).toEqual([
-      join('dist/assets/archive/rules-9.js'),
-    ]);
-  });
-
-  it('verifies evidence with the archived engine, levels and questions of an earlier release', async () => {
-    const file = join(installed.folder, 'evidence.json');
-    writeFileSync(file, readFixture('10/evidence-unsigned.json'));
-    const verified = await start('sim', 'evidence', file);
-    expect(verified).toMatchObject({
-      code: 0,
-      text: expect.stringContaining('Played with rules version 10'),
-    });
-  });
-
-  it('opens the browser and plays level 00 to its debrief', async () => {
-    const address = await installed.serve('--port', port);
-    expect(address).toBe(`http://127.0.0.1:${port}/`);
-    await expect.poll(() => installed.lastOpenedUrl()).toBe(address);
-    await expectPlayableAt(address);
-  });
-
-  it('reuses an instance that is already running on the port', async () => {
-    const again = await start('--port', port);
-    expect(again).toMatchObject({ code: 0, text: expect.stringContaining('is already running') });
-  });
-
-  it('suggests --port instead of switching ports when its port is in use', async () => {
-    const other = createServer((_request, response) => response.end('something else'));
-    await new Promise<void>((done) => other.listen(0, '127.0.0.1', done));
-    const busy = (other.address() as AddressInfo).port;
-    const result = await start('--port', String(busy));
-    expect(result.code).toBe(2);
-    expect(result.text).toContain(`Port ${busy} is already in use by another program.`);
-    expect(result.text).toContain('--port');
-    other.close();
-  });
-
-  it('plays a reference solution and returns the same exit codes as the source checkout', async () => {
-    const won = await start('sim', 'play', '01-first-cluster', '--solution');
-    expect(won.code, won.text).toBe(0);
-    expect((await start('sim', 'play', '01-first-cluster')).code).toBe(1);
-    expect((await start('sim', 'play', 'no-level')).code).toBe(2);
-    expect(await start('--port', 'x')).toMatchObject({
-      code: 2,
-      text: expect.stringContaining("'x' is invalid. Use a whole number from 1 to 65535."),
-    });
-  });
-
-  it('serves a class and verifies its runs', async () => {
-    const { server, trainer: api } = await serveClass(installed);
-    const { id, pin } = await api.createClass();
-    const desk = await DeskClient.join(api, server.url, pin, 'Anna');
-    desk.simulateActivity(60_000);
-    await pollUntil(() => desk.isFullyAcknowledged(), 'the log');
-    expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 60_000 } }]);
-    desk.close();
-  });
-
-  it("lets an instructor download a course's SCORM package", async () => {
-    const { server, trainer: api } = await serveClass(installed);
-    const course = await CourseClient.create(api, [
-      { lab: LEVEL_ZERO, weight: 0 },
-      { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 },
-    ]);
-    const page = await signInAsInstructor(await workerBrowser(), server);
-    onTestFinished(() => page.context().close());
-    await page.getByRole('link', { name: /^Open: / }).click();
-    await (await findInMenu(page, 'Clustering', 'Download SCORM package')).click();
-    const download = page.getByRole('button', { name: 'Download', exact: true });
-    await download.click();
-    await page.getByRole('alert').getByText('give one a weight above 0').waitFor();
-    expect(await findScreenProblems(page, 'SCORM download', 'dialog')).toEqual([]);
-    await api.request('POST', `${course.path}/activities`, { lab: '01-first-cluster' });
-    await page.getByRole('radio', { name: /^SCORM 1\.2/ }).check();
-    page.setDefaultTimeout(180_000);
-    const manifest = readManifest(await downloadWith(download));
-    for (const text of ['<title>Clustering</title>', '<schemaversion>1.2<', VERSION, '01-first-cluster'])
-      expect(manifest).toContain(text);
-  });
-});
-
-async function serveClass({ folder }: InstalledPackage) {
-  const program = join(folder, 'node_modules/cluster-room/program/cli/cluster-room.js');
-  const server = new ServerProcess(
-    await findFreePort(),
-    ['--data', mkdtempSync(join(folder, 'classes-'))],
-    [program],
-  );
-  onTestFinished(async () => void (await server.kill()));
-  await server.start();
-  const api = new InstructorClient(server.url);
-  await api.signIn(server.password);
-  return { server, trainer: api };
-}

@@ -5,6 +5,7 @@ import { readQuestionBank } from '../../src/courseware/questions/read-question-b
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 import { openClusterAdministrator } from '../support/screens/tours/cluster.ts';
 
 const SOLVED = 'All requirements are met';
@@ -33,9 +34,8 @@ async function runCommands(page: Page, ...lines: readonly string[]): Promise<voi
 }
 
 it('a trainee fails a task, corrects it in the consoles and keeps the result after a reload', async () => {
-  const page = await newPage(await workerBrowser());
+  const page = await sharedGamePage('#/practice/tasks');
   const desktop = new DesktopDriver(page);
-  await page.goto(`${inject('baseUrl')}#/practice/tasks`);
   await page.getByText(/^0 of \d+ solved$/).waitFor();
   await page.getByRole('link', { name: 'Prevent unnecessary failovers' }).press('Enter');
   await runCommands(page, 'cluster group EVS1 /prop FailoverThreshold=0');
@@ -65,7 +65,6 @@ it('a trainee fails a task, corrects it in the consoles and keeps the result aft
   await page.getByText(/^1 of \d+ solved$/).waitFor();
   expect(await findScreenProblems(page, 'task list')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('an exam grades a task only at the end and explains the result', async () => {

@@ -8,14 +8,12 @@ import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 const SEED = 11;
 const ONE_DIGIT = { minimumFractionDigits: 1, maximumFractionDigits: 1 };
 
-it('level 01 can be completed by keyboard, and its save replays identically in Node.js', {
-  timeout: 900_000,
-}, async () => {
+it('level 01 can be completed by keyboard, and its save replays identically in Node.js', async () => {
   const page = await sharedDesktopPage();
   const driver = createKeyboardDriver(page);
   await playLevelOne(driver, SEED);
   const saved = await exportRun(driver);
-  const replayed = replayWithCli(saved.path);
+  const replayed = await replayWithCli(saved.path);
   expect(replayed).toMatchObject({ ok: true, seed: SEED, hash: saved.hash });
   expect(replayed.commands).toBeGreaterThan(40);
   expect(replayed.report).toMatchObject({ outcome: 'won', medal: 'gold' });

@@ -1,12 +1,12 @@
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { enterCorrectAnswer, findDisplayedQuestion } from '../support/question-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 it('practice questions are answered by keyboard, explained and scheduled for review', async () => {
-  const page = await newPage(await workerBrowser());
-  await page.goto(`${inject('baseUrl')}#/course`);
+  const page = await sharedGamePage('#/course');
   await page.getByRole('link', { name: 'Practice', exact: true }).click();
   await page.getByRole('heading', { name: 'Review the course' }).waitFor();
   expect(await findScreenProblems(page, 'practice')).toEqual([]);
@@ -35,5 +35,4 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
   await page.getByRole('button', { name: 'Practice: Module 6: Quorum' }).press('Enter');
   await page.waitForURL(/#\/practice\/question\/.*\/quorum$/);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

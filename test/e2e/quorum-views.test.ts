@@ -1,13 +1,13 @@
 import type { Page } from 'playwright-core';
-import { afterEach, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { afterEach, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
-import { openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 let page: Page;
 const open = async (hash: string) => {
-  page = await openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+  page = await sharedGamePage(hash);
 };
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 const waitForCluster = (era: 'Then' | 'Now', text: string) =>
@@ -18,7 +18,7 @@ const waitForCluster = (era: 'Then' | 'Now', text: string) =>
 
 afterEach(async () => {
   const problems = pageProblems(page);
-  await page.context().close();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   expect(problems).toEqual([]);
 });
 

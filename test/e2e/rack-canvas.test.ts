@@ -2,8 +2,14 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DrawingCheck } from '../perf/room/drawings-page.ts';
 import { type Site, servePages } from '../perf/sites.ts';
-import { launchWithGpuCompositing, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
-import { LOSE_AND_RESTORE_WEBGL_SCRIPT, PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
+import {
+  launchWithGpuCompositing,
+  newPage,
+  pageProblems,
+  VIEWPORTS,
+  waitForFrames,
+} from '../support/browser.ts';
+import { createContextLossScript, PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
 
 const ROOM = 'window.__room';
 /** A busy machine can take a long time to render a frame. */
@@ -160,7 +166,7 @@ describe('the rack room canvas', () => {
   it('looks the same and accepts cables after its WebGL context is restored', async () => {
     const page = await openRoom(browser, site, 'motion=none&gpu');
     const first = await shot(page);
-    await page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
+    await page.evaluate(createContextLossScript());
     await waitForRender(page);
     expect((await shot(page)).equals(first)).toBe(true);
     await drag(page, 'FE2/nic1', 'LAN-SW2/5');
@@ -178,9 +184,7 @@ describe('the rack room canvas', () => {
     const expected = await shot(page);
     await page.evaluate(`${ROOM}.scene.update(${ROOM}.rooms.failure())`);
     await waitForRender(page);
-    const losing = page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
-    await page.evaluate(`${ROOM}.scene.update(${CHANGED})`);
-    await losing;
+    await page.evaluate(createContextLossScript(`${ROOM}.scene.update(${CHANGED})`));
     await waitForRender(page);
     expect((await shot(page)).equals(expected)).toBe(true);
     await page.context().close();
@@ -288,7 +292,7 @@ describe('the rack room canvas', () => {
       ${ROOM}.scene.destroy();
       ${ROOM}.scene.update(${CHANGED});
     }`);
-    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    await waitForFrames(page);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });
@@ -296,7 +300,7 @@ describe('the rack room canvas', () => {
   it('renders no frames while idle with reduced motion', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const before = await page.evaluate(`${ROOM}.scene.framesDrawn()`);
-    await page.waitForTimeout(1000);
+    await waitForFrames(page, 60);
     expect(await page.evaluate(`${ROOM}.scene.framesDrawn()`)).toBe(before);
     await page.context().close();
   });

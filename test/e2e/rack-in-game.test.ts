@@ -1,11 +1,11 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { POWER_BUTTON_HOLD_MS, type Point } from '../../src/rack/model/index.ts';
-import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
+import { describe, expect, inject, it, onTestFinished } from 'vitest';
+import type { Point } from '../../src/rack/model/index.ts';
+import { launchWithoutGpu, newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { exportRun, importRun, openGamePage, waitForAutosave } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 /** A busy machine can take a long time to render a frame. */
@@ -49,14 +49,8 @@ async function plug(page: Page, from: string, to: string): Promise<void> {
 
 /** Tests the canvas in the built game with the real engine. */
 describe('the rack room in the game', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await launchWithGpuCompositing();
-  });
-  afterAll(() => browser?.close());
-
   it('can be rotated, zoomed and labeled by keyboard', async () => {
-    const page = await openGame(browser);
+    const page = await openGame(await workerBrowser());
     await page.waitForFunction(PLAYABLE);
     const press = async (name: string): Promise<void> => {
       await tool(page, name).focus();
@@ -94,9 +88,9 @@ describe('the rack room in the game', () => {
   });
 
   it('replaces a system disk from the front and turns off a server whose power button is held', async () => {
-    const page = await newPage(browser, { reducedMotion: true });
-    await page.goto(inject('baseUrl'));
-    await importRun(page, recoverySessionBeforeCommand('replaceSystemDisk'));
+    const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+    const session = recoverySessionBeforeCommand('replaceSystemDisk');
+    await importRun(page, session);
     await page.waitForFunction(PLAYABLE);
     await chooseFrom(page, 'view', 'Port names');
     await tool(page, 'Front view').click();
@@ -111,7 +105,7 @@ describe('the rack room in the game', () => {
     const power = await labelPosition(page, '[data-power="dev:NODE2"]');
     await page.mouse.move(power.x, power.y);
     await page.mouse.down();
-    await page.waitForTimeout(POWER_BUTTON_HOLD_MS + 500);
+    await waitForAutosave(page, session.level.id, session.log().length + 2);
     await page.mouse.up();
     const { log } = await exportRun(page);
     expect(log.slice(-2).map(({ command }) => command)).toEqual([
@@ -125,6 +119,8 @@ describe('the rack room in the game', () => {
   });
 
   it('falls back to the wiring list until a lost WebGL context is restored', async () => {
+    const browser = await launchWithoutGpu();
+    onTestFinished(() => browser.close());
     const page = await openGame(browser, { hasGpu: true });
     await page.waitForFunction(PLAYABLE);
     await page.evaluate(`{
@@ -151,7 +147,7 @@ describe('the rack room in the game', () => {
   });
 
   it('matches the device pixel ratio after a page zoom and still accepts cables', async () => {
-    const page = await openGame(browser);
+    const page = await openGame(await workerBrowser());
     await page.waitForFunction(PLAYABLE);
     /** Returns the number of canvas pixels per CSS pixel. */
     const pixelRatio = () =>
@@ -175,8 +171,7 @@ describe('the rack room in the game', () => {
 
 describe('a browser without WebGL', () => {
   it('draws the racks and accepts cables', async () => {
-    const browser = await launchWithGpuCompositing('--disable-gpu', '--disable-3d-apis');
-    const page = await openGame(browser);
+    const page = await openGame(await workerBrowser());
     await page.waitForFunction(PLAYABLE);
     expect(await page.evaluate("document.createElement('canvas').getContext('webgl')")).toBeNull();
     await chooseFrom(page, 'view', 'Port names');
@@ -184,6 +179,6 @@ describe('a browser without WebGL', () => {
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await browser.close();
+    await page.context().close();
   });
 });

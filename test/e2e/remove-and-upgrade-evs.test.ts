@@ -17,9 +17,7 @@ import { exchange2000Session, sessionBeforeEvsRemoval } from '../support/screens
 import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 describe('removing and upgrading a virtual server', () => {
-  it('removes the virtual server from the System Attendant menu and uninstalls Exchange in level 11', {
-    timeout: 240_000,
-  }, async () => {
+  it('removes the virtual server from the System Attendant menu and uninstalls Exchange in level 11', async () => {
     const page = await mountServerScreen(sessionBeforeEvsRemoval(), 'NODE3');
     const driver = createPointerDriver(page);
     const opening = await openConsole(driver, 'NODE3', ['Administrative Tools', 'Cluster Administrator']);
@@ -49,9 +47,7 @@ describe('removing and upgrading a virtual server', () => {
     expect(pageProblems(page)).toEqual([]);
   });
 
-  it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', {
-    timeout: 240_000,
-  }, async () => {
+  it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', async () => {
     const page = await mountServerScreen(exchange2000Session(), 'NODE2');
     const driver = createPointerDriver(page);
     const setup = await openSetup(driver, 'NODE2');

@@ -5,7 +5,7 @@ import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
-it('replaces a drive and a cable with only the keyboard', { timeout: 180_000 }, async () => {
+it('replaces a drive and a cable with only the keyboard', async () => {
   const page = await sharedGamePage('#/play/61-replace-a-drive?seed=1');
   const driver = createKeyboardDriver(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });

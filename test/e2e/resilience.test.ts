@@ -15,7 +15,7 @@ import {
 } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sessionNearEvent, sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
 /** Names cannot contain angle brackets, but they can contain HTML entities. */
@@ -31,7 +31,7 @@ async function clockOf(page: Page): Promise<number> {
 
 describe('a running game', () => {
   it('resumes after a reload and loses at most one second', async () => {
-    const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+    const page = await sharedGamePage();
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),

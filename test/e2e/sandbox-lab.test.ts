@@ -25,7 +25,7 @@ async function reconnectCable(page: Page): Promise<void> {
   await button(page, 'Close incident…').waitFor();
 }
 
-it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000 }, async () => {
+it('turns a sandbox situation into a graded lab in a course', async () => {
   const { server } = fixture;
   const api = new InstructorClient(server.url);
   await api.signIn(server.password);

@@ -1,10 +1,10 @@
 import type { Page } from 'playwright-core';
-import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
+import { beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
 import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import germanValues from '../../src/i18n/locales/de/values.json' with { type: 'json' };
 import englishValues from '../../src/i18n/locales/en/values.json' with { type: 'json' };
-import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { pageProblems, VIEWPORTS } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { isInView } from '../support/layout.ts';
 import { openWiringList, setSpeed } from '../support/play/controls.ts';
@@ -13,11 +13,11 @@ import {
   exportRun,
   importRun,
   importText,
-  openGamePage,
   reloadAtRoute,
   seedBrowserStore,
 } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 const DESIGN = '#/sandbox/active-passive';
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -42,11 +42,10 @@ async function leaveDesign(page: Page): Promise<void> {
 describe('the sandbox', () => {
   let page: Page;
   beforeEach(async () => {
-    page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
+    page = await sharedGamePage('#/sandbox');
     await page.getByRole('link', { name: 'Start: Active/passive' }).click();
     await injectPowerLoss(page);
   });
-  afterEach(() => page.context().close());
 
   it('repairs, undoes and rewinds faults', async () => {
     expect(await button(page, /^Repair:/).count()).toBe(1);
@@ -181,14 +180,13 @@ describe('the sandbox', () => {
 });
 
 it('explains that the empty racks have no server screens yet', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/empty-racks');
+  const page = await sharedGamePage('#/sandbox/empty-racks');
   await page.setViewportSize(VIEWPORTS.phone);
   await button(page, /^Screens$/).click();
   await page.getByText('No servers are installed.').waitFor();
   expect(await findScreenProblems(page, 'no servers', '.kvm-panel')).toEqual([]);
   await button(page, 'Open parts shelf').press('Enter');
   await page.getByRole('dialog', { name: 'Parts shelf' }).waitFor();
-  await page.context().close();
 });
 
 it('mirrors a storage array by keyboard', async () => {
@@ -210,13 +208,11 @@ it('mirrors a storage array by keyboard', async () => {
     session.submit({ type: 'pressPowerButton', device: name });
   }
   session.submit({ type: 'connectCable', cableKind: 'fc', from: 'ARRAY1/a1', to: 'ARRAY2/a1' });
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
-  await blockRackScene(page);
+  const page = await sharedDesktopPage('#/sandbox');
   await importRun(page, session);
   await openWiringList(page);
   await button(page, 'Settings for ARRAY1').press('Enter');
   await tabAndPress(button(page, 'Start mirroring'));
   await page.getByText('Mirrored from ARRAY1 to ARRAY2.').waitFor();
   expect(await findScreenProblems(page, 'mirroring', 'dialog[open]')).toEqual([]);
-  await page.context().close();
 });

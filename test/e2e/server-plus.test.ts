@@ -1,10 +1,10 @@
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
-import { openLearnerPage } from '../support/learner/learner-page.ts';
 import { openLms, startLms } from '../support/lms/start-lms.ts';
 import { createRepairDriver } from '../support/play/rack-pointer.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const TASK_TOPICS = ['Install and power rack equipment', 'Diagnose and replace failed hardware'];
 
@@ -12,7 +12,7 @@ const press = (page: Page | FrameLocator, name: string | RegExp) =>
   page.getByRole('button', { name }).last().press('Enter');
 
 it('the first goal leads to a next step, the gaps, and an exam with tasks in the rack', async () => {
-  const page = await openLearnerPage({ input: 'mouse' }, '#/practice');
+  const page = await sharedGamePage('#/practice');
   const firstSection = page.getByRole('heading', { level: 2 }).first();
   expect(await firstSection.textContent()).toBe('Prepare for CompTIA Server+');
   await page.getByRole('link', { name: 'View next step' }).press('Enter');
@@ -51,7 +51,7 @@ it('the first goal leads to a next step, the gaps, and an exam with tasks in the
 });
 
 it('a task is listed under every topic that it can count toward', async () => {
-  const page = await openLearnerPage({ input: 'mouse' }, '#/practice/tasks');
+  const page = await sharedGamePage('#/practice/tasks');
   await page.getByText(/^0 of \d+ solved$/).waitFor();
   for (const name of TASK_TOPICS)
     expect(await page.getByRole('region', { name }).getByRole('link').allTextContents()).toContain(
@@ -60,7 +60,7 @@ it('a task is listed under every topic that it can count toward', async () => {
 });
 
 it('a trainee solves a performance task by replacing a drive in the rack', async () => {
-  const page = await openLearnerPage({ input: 'mouse' }, '#/practice/study/readiness/server-plus');
+  const page = await sharedGamePage('#/practice/study/readiness/server-plus');
   await page.getByRole('link', { name: 'Repair a degraded RAID set' }).press('Enter');
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
   const driver = createRepairDriver(page, 'drag');

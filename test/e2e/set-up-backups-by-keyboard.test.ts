@@ -105,7 +105,7 @@ async function testRestore(driver: UiDriver): Promise<void> {
   await answerMessageBox(driver, manager, 'Yes');
 }
 
-it('completes level 42 at par by keyboard alone (D-21, D-40, D-50)', { timeout: 300_000 }, async () => {
+it('completes level 42 at par by keyboard alone (D-21, D-40, D-50)', async () => {
   const page = await sharedDesktopPage();
   await importRun(page, createSession({ level, seed: 1 }));
   const driver = createKeyboardDriver(page);

@@ -15,10 +15,10 @@ import {
   waitForPendingWrites,
 } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const { items } = readQuestionBank();
 const { objectives } = selectCoreContent(readQuestionBank());
-const open = async (hash: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const link = (page: Page, name: string) => page.getByRole('link', { name });
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });
@@ -28,13 +28,8 @@ async function reload(page: Page): Promise<void> {
   await page.reload();
 }
 
-async function close(page: Page): Promise<void> {
-  expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-}
-
 it('a newcomer takes the placement test, gets a study plan and moves it to another browser', async () => {
-  const page = await open('#/practice');
+  const page = await sharedGamePage('#/practice');
   await link(page, 'View tasks').press('Enter');
   await page.locator('.task-section a').first().waitFor();
   await page.goBack();
@@ -61,18 +56,18 @@ it('a newcomer takes the placement test, gets a study plan and moves it to anoth
   const download = page.waitForEvent('download');
   await button(page, 'Export progress').click();
   const exported = readFileSync(await (await download).path(), 'utf8');
-  await close(page);
-  const other = await open('#/');
+  expect(pageProblems(page)).toEqual([]);
+  const other = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importText(other, exported);
   await other.getByText('Your progress and 0 runs were imported.').waitFor();
   await link(other, 'Practice').first().click();
   await link(other, 'View study plan').click();
   await heading(other, 'Objectives to study first').waitFor();
-  await close(other);
+  expect(pageProblems(other)).toEqual([]);
 });
 
 it('a custom quiz shows live counts, survives a reload and feeds the readiness page', async () => {
-  const page = await open('#/practice/study/new-quiz');
+  const page = await sharedGamePage('#/practice/study/new-quiz');
   const [objective] = objectives;
   const total = items.filter((item) => item.objective === objective?.id).length;
   const status = page.getByRole('main').getByRole('status');
@@ -103,11 +98,11 @@ it('a custom quiz shows live counts, survives a reload and feeds the readiness p
   await button(page, `Create quiz: ${objective?.text['en']}`).first().click();
   await page.getByRole('radio', { name: `Unseen ${total - 5}`, checked: true }).waitFor();
   await page.getByRole('radio', { name: 'Missed last time 5' }).waitFor();
-  await close(page);
+  expect(pageProblems(page)).toEqual([]);
 });
 
 it('a blank practice exam appears on the readiness page that its result links to', async () => {
-  const page = await open('#/exams');
+  const page = await sharedGamePage('#/exams');
   const notice = page.getByRole('note').getByText('Microsoft has retired exams');
   await notice.waitFor();
   expect(await page.getByRole('heading', { level: 3 }).first().textContent()).toBe('Server+ lab supplement');
@@ -122,13 +117,13 @@ it('a blank practice exam appears on the readiness page that its result links to
   await heading(page, 'Not started').waitFor();
   await notice.waitFor();
   await page.getByText('Behavior specific to Windows 2000').waitFor();
-  await close(page);
+  expect(pageProblems(page)).toEqual([]);
 });
 
 it('a profile and links from release 8a3d0fce lead to retired questions and their successors', async () => {
   const { practice } = readJsonFixture<{ practice: { cards: object } }>('10/browser.json');
   const successors = findSuccessors(readRetiredQuestions(), items);
-  const page = await open('#/');
+  const page = await sharedGamePage('#/');
   const yesterday = new Date(Date.now() - 86_400_000).toISOString();
   const cards = Object.entries(practice.cards)
     .filter(([id]) => id in successors)
@@ -151,5 +146,5 @@ it('a profile and links from release 8a3d0fce lead to retired questions and thei
   await button(page, 'End practice').waitFor();
   await page.goto(`${inject('baseUrl')}#/practice/question/no-such-question`);
   await heading(page, 'Question not found').waitFor();
-  await close(page);
+  expect(pageProblems(page)).toEqual([]);
 });

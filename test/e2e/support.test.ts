@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
-import { launchBrowser, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
+import { closePages, newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { layoutProblems } from '../support/layout.ts';
 
 const GOOD = `<!doctype html><html lang="en"><head><title>Good</title></head><body><main><h1>Room</h1>
@@ -22,10 +22,10 @@ describe('browser test support', () => {
   let page: Page;
 
   beforeAll(async () => {
-    browser = await launchBrowser();
+    browser = await workerBrowser();
     page = await newPage(browser, { viewport: VIEWPORTS.small });
   });
-  afterAll(() => browser.close());
+  afterAll(() => closePages(browser));
 
   it('reports no problems on a valid page', async () => {
     await page.setContent(GOOD);

@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
 import { menuButton, openWiringList, setSpeed } from '../support/play/controls.ts';
 import { revealLab } from '../support/screens/course-map.ts';
@@ -28,7 +28,7 @@ describe.each([
   let one: Page;
   let url: string;
   beforeAll(async () => {
-    browser = await launchBrowser(`--host-resolver-rules=MAP ${LAN} 127.0.0.1`);
+    browser = await workerBrowser();
     address = await startDeploymentProxy(inject('baseUrl'));
     url = `http://${origin}:${address.port}/`;
   });
@@ -40,7 +40,6 @@ describe.each([
   });
   afterEach(() => one.context().close());
   afterAll(async () => {
-    await browser.close();
     await address.close();
   });
 

@@ -14,13 +14,14 @@ import { clearPageProblems, pageProblems, workerBrowser } from '../support/brows
 import { menuButton, setSpeed } from '../support/play/controls.ts';
 import { isFullSweep } from '../support/sample.ts';
 import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
+import { LONG_TIMEOUTS } from '../support/timeouts.ts';
 
 let next: NextRelease;
 beforeAll(async () => {
   next = new NextRelease();
   await next.buildProgram();
   await next.buildGame();
-}, 600_000);
+}, LONG_TIMEOUTS.build);
 afterAll(() => next.remove());
 
 /** CI opens the newest and the oldest profile. */

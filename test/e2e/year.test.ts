@@ -7,12 +7,13 @@ import { getGoldDesign, SMALL_CHALLENGE, testDesigns } from '../support/designs/
 import { chooseFrom, skipAhead } from '../support/play/controls.ts';
 import { importText, openGamePage, waitForAutosave } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 import { LAW_FIRM, startYear } from '../support/years.ts';
 
 it('puts a submitted design into production, and resumes the year after a reload', async () => {
   const challenge = testDesigns([getGoldDesign()]);
   challenge.submit({ type: 'submitDesign' });
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedGamePage();
   const button = (name: string | RegExp) => page.getByRole('button', { name });
   await importText(page, JSON.stringify(challenge.save()));
   await page.getByRole('link', { name: 'Put it into production' }).click();
@@ -80,7 +81,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
 });
 
 it('the review of the first quarter completes the last step of the core course', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), `#/year/${LAW_FIRM}`);
+  const page = await sharedGamePage(`#/year/${LAW_FIRM}`);
   await page.getByText('Core course: step 23 of 23. This step ends with the review').waitFor();
   await page.getByRole('button', { name: 'Start the year' }).waitFor();
   await page.goto(`${inject('baseUrl')}#/settings`);

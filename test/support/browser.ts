@@ -110,6 +110,9 @@ export async function closePages(browser: Browser): Promise<void> {
   await Promise.all(contexts.map((context) => context.close()));
 }
 
+/** Maps names such as `class.test` to this computer. The browser treats them as insecure LAN origins. */
+export const TEST_HOSTS_FLAG = '--host-resolver-rules=MAP *.test 127.0.0.1';
+
 let sharedBrowser: Promise<Browser> | undefined;
 
 /** Returns the browser that this worker's test files share, after `closePages`. It exits with the worker. */
@@ -119,7 +122,7 @@ export async function workerBrowser(): Promise<Browser> {
     await closePages(existing);
     return existing;
   }
-  sharedBrowser = launchBrowser();
+  sharedBrowser = launchBrowser(TEST_HOSTS_FLAG);
   return sharedBrowser;
 }
 
@@ -166,4 +169,11 @@ export function pageProblems(page: Page): readonly string[] {
 /** Forgets the problems recorded so far, before another test uses the page. */
 export function clearPageProblems(page: Page): void {
   problemsByPage.get(page)?.splice(0);
+}
+
+/** Waits until the page has run this many animation frames. */
+export async function waitForFrames(page: Page, count = 2): Promise<void> {
+  await page.evaluate(async (frames) => {
+    for (let frame = 0; frame < frames; frame += 1) await new Promise(requestAnimationFrame);
+  }, count);
 }

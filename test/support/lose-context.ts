@@ -7,11 +7,16 @@ export const PRETEND_GPU_SCRIPT = `{
   };
 }`;
 
-/** A page script that forces the first canvas to lose its WebGL context and then restores it. */
-export const LOSE_AND_RESTORE_WEBGL_SCRIPT = `new Promise((resolve) => {
+/** Returns a page script that takes the first canvas's WebGL context, runs `whileLost` and restores it. */
+export const createContextLossScript = (whileLost = ''): string => `(async () => {
   const canvas = document.querySelector('canvas');
-  const lose = canvas.getContext('webgl').getExtension('WEBGL_lose_context');
-  canvas.addEventListener('webglcontextlost', () => setTimeout(() => lose.restoreContext(), 50), { once: true });
-  canvas.addEventListener('webglcontextrestored', () => setTimeout(resolve, 100), { once: true });
-  lose.loseContext();
-})`;
+  const extension = canvas.getContext('webgl').getExtension('WEBGL_lose_context');
+  const frameAfter = (type) =>
+    new Promise((done) => canvas.addEventListener(type, () => requestAnimationFrame(done), { once: true }));
+  extension.loseContext();
+  await frameAfter('webglcontextlost');
+  ${whileLost};
+  await new Promise(requestAnimationFrame);
+  extension.restoreContext();
+  await frameAfter('webglcontextrestored');
+})()`;

@@ -34,9 +34,12 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
 /** Each browser test project reloads this module, so the shared build is cached globally. */
 const built = globalThis as { clusterRoom?: Promise<void> };
 
-/** Builds in a child process, because the build changes `NODE_ENV`. */
+/**
+ * Builds in a child process, because the build changes `NODE_ENV`. The program is included because two test
+ * files pack it, possibly at the same time.
+ */
 async function buildForProduction(): Promise<void> {
-  const args = ['--import', 'tsx', 'scripts/build.ts'];
+  const args = ['--import', 'tsx', 'scripts/build.ts', 'game', 'program'];
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { maxBuffer: 1 << 26 });
   process.stderr.write(stdout + stderr);
 }

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject } from 'vitest';
-import { launchBrowser } from '../browser.ts';
+import { afterAll, afterEach, beforeAll, expect, inject } from 'vitest';
+import { closePages, workerBrowser } from '../browser.ts';
 import { findFreePort } from '../free-port.ts';
 import { ServerProcess } from './server-process.ts';
 
-/** Runs a class server and a browser for the tests in a file. They are available from the first test on. */
+/** Runs a class server for the tests in a file, and closes each test's pages in the worker's browser. */
 export function setUpServerAndBrowser(): {
   readonly folder: string;
   readonly server: ServerProcess;
@@ -19,10 +19,10 @@ export function setUpServerAndBrowser(): {
     // Global setup has already built the game files that the server hosts.
     expect(inject('baseUrl')).not.toBe('');
     fixture.server = new ServerProcess(await findFreePort(), ['--data', folder]);
-    [fixture.browser] = await Promise.all([launchBrowser(), fixture.server.start()]);
+    [fixture.browser] = await Promise.all([workerBrowser(), fixture.server.start()]);
   });
+  afterEach(() => closePages(fixture.browser));
   afterAll(async () => {
-    await fixture.browser.close();
     await fixture.server.kill();
     rmSync(folder, { recursive: true, force: true });
   });

@@ -4,11 +4,10 @@ import { axeViolations } from '../axe.ts';
 import { pageProblems, SCREENSHOT_FOLDER } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
 import { findMessageProblems } from '../play/message-problems.ts';
+import { waitForCoach } from '../play/wait-for-coach.ts';
 import type { LearnerSetup } from './learner-page.ts';
 
-/** Slightly longer than the interval at which the coach updates. */
-const SETTLE_MS = 300;
-const TIMEOUT_MS = 180_000;
+const TIMEOUT_MS = 150_000;
 
 export interface FirstLevelRun {
   /** The coach's instructions, in order. */
@@ -102,14 +101,14 @@ function readScreen(page: Page) {
 
 async function readSettledScreen(page: Page): Promise<Screen> {
   const before = await readScreen(page);
-  await page.waitForTimeout(SETTLE_MS);
+  await waitForCoach(page);
   const after = await readScreen(page);
   return JSON.stringify(before) === JSON.stringify(after) ? after : readSettledScreen(page);
 }
 
 async function actByKeyboard(page: Page): Promise<void> {
   await page.keyboard.press('F9');
-  await page.waitForTimeout(2 * SETTLE_MS);
+  await waitForCoach(page);
   const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
   await page.keyboard.press(isList ? 'ArrowDown' : 'Enter');
 }

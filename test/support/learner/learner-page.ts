@@ -1,11 +1,10 @@
 import type { Page } from 'playwright-core';
 import { inject, onTestFinished } from 'vitest';
-import { launchBrowser, newPage, type PageOptions, VIEWPORTS, workerBrowser } from '../browser.ts';
+import { newPage, type PageOptions, VIEWPORTS, workerBrowser } from '../browser.ts';
 
 /** A learner's computer and the way that they operate it. */
 export interface LearnerSetup extends PageOptions {
   readonly input: 'keyboard' | 'mouse' | 'touch';
-  readonly lacksWebgl?: true;
 }
 
 export const LEARNER_SETUPS = {
@@ -13,27 +12,27 @@ export const LEARNER_SETUPS = {
   touch: { input: 'touch', hasTouch: true, viewport: VIEWPORTS.phone },
   // A 1366×768 screen at 200% zoom, minus the browser's toolbars and the taskbar.
   zoom: { input: 'mouse', viewport: { width: 683, height: 320 }, pixelRatio: 2 },
-  noWebgl: { input: 'mouse', lacksWebgl: true },
+  // The worker's browser has no WebGL in any setup.
+  noWebgl: { input: 'mouse' },
   german: { input: 'mouse', locale: 'de-DE', viewport: VIEWPORTS.small },
 } as const satisfies Record<string, LearnerSetup>;
 
 /** Opens a route with an empty profile. The page is closed when the test ends. */
 export async function openLearnerPage(setup: LearnerSetup, hash = '#/'): Promise<Page> {
-  const ownBrowser = setup.lacksWebgl ? await launchBrowser('--disable-3d-apis') : null;
-  const page = await newPage(ownBrowser ?? (await workerBrowser()), setup);
-  onTestFinished(() => (ownBrowser ?? page.context()).close());
+  const page = await newPage(await workerBrowser(), setup);
+  onTestFinished(() => page.context().close());
   await page.goto(`${inject('baseUrl')}${hash}`);
   return page;
 }
 
-/** Holds a finger at a point for long enough to open a context menu. */
+/** Holds a finger at a point until a context menu opens. */
 export async function longPress(
   page: Page,
   point: { readonly x: number; readonly y: number },
 ): Promise<void> {
   const device = await page.context().newCDPSession(page);
   await device.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
-  await page.waitForTimeout(900);
+  await page.getByRole('menu').first().waitFor();
   await device.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await device.detach();
 }

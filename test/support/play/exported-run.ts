@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { compiledProgram } from '../class/compiled-program.ts';
 import type { UiDriver } from './ui-driver.ts';
 
 /** The output of `replay --json`. */
@@ -21,7 +22,7 @@ export async function exportRun(driver: UiDriver): Promise<{ readonly path: stri
 }
 
 /** Replays a save from the command line, as an instructor would. */
-export function replayWithCli(path: string): ReplayOutput {
-  const args = ['run', '--silent', 'sim', '--', 'replay', path, '--json'];
-  return JSON.parse(execFileSync('npm', args, { encoding: 'utf8' })) as ReplayOutput;
+export async function replayWithCli(path: string): Promise<ReplayOutput> {
+  const args = [await compiledProgram(), 'sim', 'replay', path, '--json'];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as ReplayOutput;
 }

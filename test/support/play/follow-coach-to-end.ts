@@ -1,5 +1,4 @@
 import type { Page } from 'playwright-core';
-import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { longPress } from '../learner/learner-page.ts';
 import { clockAt, skipAhead } from './controls.ts';
 import { checkMessages } from './message-problems.ts';
@@ -128,7 +127,8 @@ async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promi
   } else if (/^(Hold|Drag the plug)/.test(instruction)) {
     await page.mouse.move(first.x, first.y);
     await page.mouse.down();
-    if (instruction.startsWith('Hold')) await page.waitForTimeout(POWER_BUTTON_HOLD_MS + 500);
+    if (instruction.startsWith('Hold'))
+      await page.locator('.coach-what', { hasText: instruction }).waitFor({ state: 'detached' });
     else await page.mouse.move(page.viewportSize()?.width ?? 0, first.y, { steps: 4 });
     await page.mouse.up();
   } else

@@ -1,8 +1,6 @@
 import type { Page } from 'playwright-core';
 import { checkMessages } from './message-problems.ts';
-
-/** Allows time for the wiring list to open and the coach to update. */
-const COACH_UPDATE_MS = 500;
+import { waitForCoach } from './wait-for-coach.ts';
 
 /**
  * Completes a level by pressing F9 to focus each coach target and activating it. Returns the coach's
@@ -16,7 +14,7 @@ export async function followCoach(page: Page): Promise<string> {
     if (await instruction.isVisible()) instructions.add((await instruction.textContent()) ?? '');
     await checkMessages(page);
     await followStep(page);
-    await page.waitForTimeout(COACH_UPDATE_MS);
+    await waitForCoach(page);
   }
   return [...instructions].join('\n');
 }
@@ -25,7 +23,7 @@ async function followStep(page: Page): Promise<void> {
   const coach = page.getByRole('region', { name: 'Coach' });
   if (!(await coach.getByRole('button', { name: /Go there|Guide me/ }).isVisible())) return;
   await page.keyboard.press('F9');
-  await page.waitForTimeout(COACH_UPDATE_MS);
+  await waitForCoach(page);
   const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
   await page.keyboard.press(isList ? 'ArrowDown' : 'Enter');
 }

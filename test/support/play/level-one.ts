@@ -9,13 +9,7 @@ import {
 import { clockAt, waitForRacksOrList } from './controls.ts';
 import { createAccount, prepareDisks, prepareWindows } from './prepare-nodes.ts';
 import type { UiDriver } from './ui-driver.ts';
-import {
-  button,
-  completedObjective,
-  FAST_FORWARD_TIMEOUT_MS,
-  fastForwardUntil,
-  selectSpeed,
-} from './ui-steps.ts';
+import { button, completedObjective, fastForwardUntil, selectSpeed } from './ui-steps.ts';
 
 /** Redundant cabling for the two nodes and their storage array. */
 export const CABLES: readonly (readonly [string, string])[] = [
@@ -78,10 +72,7 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
   const { page } = driver;
   await selectSpeed(driver, '60×');
   // A failure automatically resets the speed and displays the reason.
-  await page
-    .getByText('Speed was reset to 1×. Reception: Email is down.')
-    .first()
-    .waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
+  await page.getByText('Speed was reset to 1×. Reception: Email is down.').first().waitFor();
   await clockAt(page, 1).waitFor();
   await fastForwardUntil(driver, completedObjective(driver, 'Survive a server failure'));
   await driver.press(button(page, 'Rack'));
@@ -92,7 +83,7 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
   await driver.pressPower(failedNode ?? '');
   // The simulation pauses automatically when the level ends.
   await selectSpeed(driver, '60×');
-  await page.getByRole('heading', { name: 'Level complete' }).waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
+  await page.getByRole('heading', { name: 'Level complete' }).waitFor();
 }
 
 async function openDebrief(driver: UiDriver): Promise<void> {

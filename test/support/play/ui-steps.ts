@@ -2,9 +2,6 @@ import type { Locator, Page } from 'playwright-core';
 import { clockAt, menuButton, type Speed, skipButton } from './controls.ts';
 import { rowWithText, type UiDriver } from './ui-driver.ts';
 
-/** At 60× speed, 30 simulated minutes take 30 seconds. A busy machine can take much longer. */
-export const FAST_FORWARD_TIMEOUT_MS = 180_000;
-
 /** Locates a button by its exact name. */
 export function button(within: Locator | Page, name: string): Locator {
   return within.getByRole('button', { name, exact: true });
@@ -74,7 +71,7 @@ export async function fastForwardUntil(driver: UiDriver, until: Locator): Promis
   const slowed = clockAt(driver.page, 1);
   while (!(await until.first().isVisible())) {
     await selectSpeed(driver, '60×');
-    await until.or(slowed).first().waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
+    await until.or(slowed).first().waitFor();
   }
   await selectSpeed(driver, 'Pause');
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Browser, Locator, Page } from 'playwright-core';
 import type { SaveFile, Session } from '#session';
-import { newPage } from '../browser.ts';
+import { newPage, waitForFrames } from '../browser.ts';
 
 /** The default level for screen tests. */
 export const DEFAULT_LEVEL_ID = '01-first-cluster';
@@ -12,6 +12,22 @@ export async function openGamePage(browser: Browser, baseUrl: string, hash = '#/
   await page.goto(`${baseUrl}${hash}`);
   await page.getByRole('main').waitFor();
   return page;
+}
+
+/** Like `openGamePage`, but without the racks, and `page.clock` can advance the page's timers. */
+export async function openWithFakeClock(browser: Browser, baseUrl: string, hash = '#/'): Promise<Page> {
+  const page = await newPage(browser, { reducedMotion: true });
+  await turnOffRackRoom(page);
+  await page.clock.install();
+  await page.goto(`${baseUrl}${hash}`);
+  await page.getByRole('main').waitFor();
+  return page;
+}
+
+/** Replaces the rack room with a module that throws. Unlike a blocked request, that is not a page problem. */
+export async function turnOffRackRoom(page: Page): Promise<void> {
+  const body = 'throw new Error("The rack room is turned off in this test");';
+  await page.route('**/scene*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
 }
 
 /** Opens a route with a full page load, as an external link would. */
@@ -108,7 +124,7 @@ export async function waitForAutosave(page: Page, levelId = DEFAULT_LEVEL_ID, co
       read.onsuccess = () => { open.result.close(); done((read.result?.save.log.length ?? 0) >= ${commands}); };
     };
   })`;
-  while (!(await page.evaluate(hasCommand))) await page.waitForTimeout(50);
+  while (!(await page.evaluate(hasCommand))) await waitForFrames(page);
 }
 
 /** Creates the storage record for a run of the default level. */

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { getLanguageById, type LanguageId } from '#i18n';
 import { hashOf } from '#kernel';
 import { axeViolations } from '../axe.ts';
-import { SCREENSHOT_FOLDER, VIEWPORTS } from '../browser.ts';
+import { SCREENSHOT_FOLDER, VIEWPORTS, waitForFrames } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
 import { isSampled } from '../sample.ts';
 
@@ -69,7 +69,7 @@ export async function findScreenProblems(
 
 async function resize(page: Page, size: Size): Promise<void> {
   await page.setViewportSize(VIEWPORTS[size]);
-  await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+  await waitForFrames(page);
 }
 
 /**
@@ -80,7 +80,7 @@ async function findPersistentProblems(page: Page, find: FindProblems): Promise<r
   const end = Date.now() + SETTLE_TIMEOUT_MS;
   let problems = await find();
   while (problems.length > 0 && Date.now() < end) {
-    await page.waitForTimeout(100);
+    await waitForFrames(page);
     problems = await find();
   }
   return problems;

@@ -1,7 +1,8 @@
-import type { Page } from 'playwright-core';
+import type { Page, ViewportSize } from 'playwright-core';
 import { inject } from 'vitest';
 import { clearPageProblems } from '../browser.ts';
 import { createPageLender } from '../page-lender.ts';
+import { turnOffRackRoom } from './game-page.ts';
 
 /*
  * Loading and compiling the game takes longer than most tests, so the tests in a worker share two pages. A
@@ -12,7 +13,8 @@ const borrowGamePage = createPageLender({ load: loadGame, reset: leaveScreen });
 const borrowDesktopPage = createPageLender({ load: loadGameWithoutRackRoom, reset: leaveScreen });
 
 /** Returns the shared page at a route such as `#/course`. */
-export const sharedGamePage = (hash = '#/'): Promise<Page> => openRoute(borrowGamePage, hash);
+export const sharedGamePage = (hash = '#/', viewport?: ViewportSize): Promise<Page> =>
+  openRoute(borrowGamePage, hash, viewport);
 
 /**
  * Like `sharedGamePage`, but the page draws neither the racks nor the cluster view, and a run opens with the
@@ -20,8 +22,13 @@ export const sharedGamePage = (hash = '#/'): Promise<Page> => openRoute(borrowGa
  */
 export const sharedDesktopPage = (hash = '#/'): Promise<Page> => openRoute(borrowDesktopPage, hash);
 
-async function openRoute(borrowPage: () => Promise<Page>, hash: string): Promise<Page> {
+async function openRoute(
+  borrowPage: () => Promise<Page>,
+  hash: string,
+  viewport?: ViewportSize,
+): Promise<Page> {
   const page = await borrowPage();
+  if (viewport !== undefined) await page.setViewportSize(viewport);
   await page.evaluate(deleteStoredData);
   clearPageProblems(page);
   await page.goto(`${inject('baseUrl')}${hash}`);
@@ -35,9 +42,7 @@ async function loadGame(page: Page): Promise<void> {
 }
 
 async function loadGameWithoutRackRoom(page: Page): Promise<void> {
-  // Unlike an aborted request, a module that throws is not reported as a page problem.
-  const body = 'throw new Error("The rack room is turned off in this test");';
-  await page.route('**/scene*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
+  await turnOffRackRoom(page);
   await loadGame(page);
 }
 
