@@ -4,10 +4,12 @@ import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
 import { openWiringList, skipAhead } from '../support/play/controls.ts';
+import { checkScreen } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 /**
  * Returns a run in which NODE1 has a failed system disk and two ASR sets: one on tape and one on that disk.
@@ -38,6 +40,37 @@ function sessionWithoutAsrFloppy(): Session {
 
 const ASR = 'Automated System Recovery Wizard';
 
+async function openAdvancedMode(desk: DesktopDriver): Promise<void> {
+  await desk.start('All Programs', 'Accessories', 'System Tools', 'Backup');
+  await desk.page.getByRole('heading', { name: /Welcome to the Backup/ }).waitFor();
+  await checkScreen(desk, 'backup wizard');
+  await desk.next('What to Back Up');
+  await checkScreen(desk, 'what to back up');
+  await desk.press('< Back');
+  await desk.press('Advanced Mode');
+  await desk.page.getByRole('button', { name: ASR }).waitFor();
+  await checkScreen(desk, 'backup, welcome');
+}
+
+/** Makes another backup, declines to write its floppy disk, and re-creates the disk. */
+async function recreateFloppy(desk: DesktopDriver): Promise<void> {
+  const { page } = desk;
+  await desk.tab('Welcome');
+  await desk.press(ASR);
+  await desk.next('Backup Destination');
+  await desk.next('Completing');
+  await desk.press('Finish');
+  await skipAhead(page);
+  await page.getByText('insert a blank').waitFor();
+  await desk.press('Cancel');
+  await desk.press('OK');
+  await desk.pick('Tools', 'Re-create an ASR Floppy...');
+  await page.getByText('ASR backups without a floppy disk').waitFor();
+  await checkScreen(desk, 're-create the floppy');
+  await desk.press('OK');
+  await page.getByText('Remove the floppy').waitFor();
+}
+
 describe('Automated System Recovery', () => {
   async function openNode1Screen(session: Session) {
     const page = await sharedDesktopPage();
@@ -48,14 +81,15 @@ describe('Automated System Recovery', () => {
   }
 
   it('runs the preparation wizard, cancels and repeats a backup, and writes the floppy (A-1, A-5)', async () => {
-    const initial = recoverySessionBeforeCommand('backUpNode');
-    const { page, desk } = await openNode1Screen(initial);
-    await desk.press('Start');
-    await desk.pick('All Programs', 'Accessories', 'System Tools', 'Backup');
-    await desk.press('Advanced Mode');
+    const page = await mountServerScreen(recoverySessionBeforeCommand('backUpNode'), 'NODE1');
+    const desk = new DesktopDriver(page);
+    await openAdvancedMode(desk);
     await desk.press(ASR);
+    await page.getByRole('heading', { name: /Welcome to the Automated/ }).waitFor();
     await desk.next('Backup Destination');
     await page.getByText('File', { exact: true }).click();
+    await page.getByText('you will also lose the backup').waitFor();
+    await checkScreen(desk, 'asr destination, on the system disk');
     await desk.fill('Backup media or file name:', 'Backup');
     await expect.poll(() => page.getByText('The backup destination is not valid').count()).toBeGreaterThan(0);
     await desk.fill('Backup media or file name:', 'X:\\Backup.bkf');
@@ -67,7 +101,7 @@ describe('Automated System Recovery', () => {
     expect(await page.getByLabel('Backup media or file name:').last().inputValue()).toBe('X:\\Backup.bkf');
     await desk.press('Cancel');
     await page.getByRole('dialog', { name: /Preparation Wizard/ }).waitFor({ state: 'detached' });
-    expect((await exportRun(page)).log).toHaveLength(initial.log().length);
+    expect(await listSubmittedCommands(page)).toEqual([]);
     for (const end of ['Cancel', null]) {
       await desk.press(ASR);
       await desk.next('Backup Destination');
@@ -75,6 +109,7 @@ describe('Automated System Recovery', () => {
       await desk.press('Finish');
       await page.getByRole('progressbar', { name: 'Progress' }).waitFor();
       if (end === null) continue;
+      await checkScreen(desk, 'backup progress');
       await desk.press(end);
       await page.getByText('The operation was interrupted').waitFor();
       await desk.press('Close');
@@ -83,13 +118,17 @@ describe('Automated System Recovery', () => {
     await page.getByText('insert a blank').waitFor();
     await desk.press('OK');
     await page.getByText('Remove the floppy disk and label it').waitFor();
-    const { log } = await exportRun(page);
-    expect(log.slice(initial.log().length).map(({ command }) => command)).toEqual([
+    await desk.press('OK');
+    await desk.tab('Restore and Manage Media');
+    await page.getByText('Tape', { exact: true }).last().click();
+    await checkScreen(desk, 'backup, restore and manage media');
+    expect(await listSubmittedCommands(page)).toEqual([
       { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'Tape' },
       { type: 'cancelBackup', node: 'NODE1' },
       { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'Tape' },
       { type: 'writeRecoveryFloppy', node: 'NODE1' },
     ]);
+    await recreateFloppy(desk);
     expect(pageProblems(page)).toEqual([]);
   });
 

@@ -4,6 +4,7 @@ import type { Session } from '#session';
 import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { skipUntil } from '../support/play/ui-steps.ts';
+import { checkScreen } from '../support/play/wizards.ts';
 import {
   lostDatabaseSession,
   restoredToRecoveryGroupSession,
@@ -27,8 +28,13 @@ async function play(session: Session, steps: (driver: SystemManagerDriver, page:
 async function mergeAndCleanUp(driver: SystemManagerDriver, page: Page): Promise<void> {
   const recovered = driver.treeRow(store).nth(1);
   await driver.command(recovered, 'Recover Mailbox Data...');
+  await driver.press('Cancel');
+  await driver.showMailboxes(recovered);
+  await driver.press('Recover Mailbox Data...');
   await driver.next('Recover Mailbox Data');
+  await checkScreen(driver, 'recover mailbox data, destination');
   await driver.next('Task in Progress');
+  await checkScreen(driver, 'recover mailbox data, progress');
   await skipUntil(createPointerDriver(page), page.getByText('The mailbox data was merged'));
   await driver.press('Finish');
   for (const command of ['Dismount Store', 'Delete']) {

@@ -1,8 +1,8 @@
-import type { Locator } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
+import { openComponentSelection } from '../support/play/exchange-setup.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
-import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
+import { rowWithText } from '../support/play/ui-driver.ts';
 import {
   answerMessageBox,
   button,
@@ -30,7 +30,7 @@ describe('removing and upgrading a virtual server', () => {
     await answerMessageBox(driver, window, 'Yes');
     await list.getByText('EVS3 System Attendant').waitFor({ state: 'detached' });
 
-    const setup = await openSetup(driver, 'NODE3');
+    const setup = await openComponentSelection(driver, 'NODE3');
     await driver.choose(
       setup.getByRole('button', { name: /Action for Microsoft Exchange/ }).first(),
       'Remove',
@@ -50,7 +50,7 @@ describe('removing and upgrading a virtual server', () => {
   it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', async () => {
     const page = await mountServerScreen(exchange2000Session(), 'NODE2');
     const driver = createPointerDriver(page);
-    const setup = await openSetup(driver, 'NODE2');
+    const setup = await openComponentSelection(driver, 'NODE2');
     await setup.getByRole('button', { name: /Upgrade Action for Microsoft Exchange$/ }).waitFor();
     expect(await setup.getByRole('button', { name: /Upgrade Action for/ }).count()).toBe(3);
     await clickNext(driver, setup);
@@ -83,12 +83,3 @@ describe('removing and upgrading a virtual server', () => {
     expect(pageProblems(page)).toEqual([]);
   });
 });
-
-/** Opens Exchange Setup on the node and advances to Component Selection. */
-async function openSetup(driver: UiDriver, node: string): Promise<Locator> {
-  const setup = await openConsole(driver, node, ['Exchange CD', 'Setup'], 'Exchange Server 2003 Setup');
-  await clickNext(driver, setup);
-  await driver.press(setup.getByRole('radio', { name: 'I agree', exact: true }));
-  await clickNext(driver, setup);
-  return setup;
-}

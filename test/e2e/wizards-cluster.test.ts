@@ -14,7 +14,8 @@ import {
 } from '../support/play/ui-steps.ts';
 import {
   cancelWizard,
-  expectValuesRejected,
+  checkScreen,
+  expectValueRejected,
   expectWizardBlocked,
   field,
   goBack,
@@ -163,47 +164,58 @@ async function createCluster(driver: UiDriver): Promise<void> {
   const window = windowByTitle(driver, 'Cluster Administrator');
   const open = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
   const wizard = window.getByRole('dialog', { name: 'New Server Cluster Wizard' });
+  await checkOpenConnection(driver, window, open);
   await driver.press(button(open, 'OK'));
+  await checkScreen(driver, 'new cluster welcome');
   await goToNextPage(driver, wizard, 'Cluster Name and Domain');
+  await checkScreen(driver, 'new cluster name, empty');
   await cancelWizard(driver, wizard);
   await driver.press(button(window, 'Open Connection...'));
   await driver.press(button(open, 'OK'));
   await goToNextPage(driver, wizard, 'Cluster Name and Domain');
   const name = field(wizard, 'Cluster name');
-  await expectValuesRejected(driver, wizard, name, [
-    ['NODE2', 'The cluster name is already in use on the network.'],
-    ['A NAME', 'The name contains invalid characters.'],
-    ['MORE-THAN-FIFTEEN', 'The name is too long.'],
-    ['', 'Enter a name.'],
-  ]);
+  await expectValueRejected(
+    driver,
+    wizard,
+    name,
+    'NODE2',
+    'The cluster name is already in use on the network.',
+  );
   await driver.fill(name, 'NEWCLUS');
   const domain = wizard.getByRole('combobox', { name: 'Domain' });
-  await expectValuesRejected(driver, wizard, domain, [
-    ['elsewhere.example', 'The specified domain was not found.'],
-  ]);
+  await expectValueRejected(
+    driver,
+    wizard,
+    domain,
+    'elsewhere.example',
+    'The specified domain was not found.',
+  );
   await driver.fill(domain, 'corp.example');
   await goToNextPage(driver, wizard, 'Select Computer');
   const computer = wizard.getByRole('combobox', { name: 'Computer name' });
   expect(await computer.inputValue()).toBe('NODE1');
-  await expectValuesRejected(driver, wizard, computer, [['NODE9', 'No computer named NODE9 was found.']]);
+  await checkScreen(driver, 'new cluster computer');
+  await checkDialog(driver, 'Advanced...', 'new cluster advanced', 'Cancel');
+  await expectValueRejected(driver, wizard, computer, 'NODE9', 'No computer named NODE9 was found.');
   await driver.fill(computer, 'NODE1');
   await goToNextPage(driver, wizard, 'Analyzing Configuration');
   await wizard.getByText(ANALYSIS_DONE).waitFor();
+  await checkAnalysis(driver, wizard);
   await goToNextPage(driver, wizard, 'IP Address');
-  for (const [address, why] of [
-    ['10.1.0.10', 'The IP address is already in use.'],
-    ['10.9.0.30', /is not on any of the cluster's public networks/],
-  ] as const) {
-    await driver.fillAddress(wizard, 'IP address', address);
-    await expectWizardBlocked(wizard, why);
-  }
+  await checkScreen(driver, 'new cluster address');
+  await driver.fillAddress(wizard, 'IP address', '10.1.0.10');
+  await expectWizardBlocked(wizard, 'The IP address is already in use.');
   await driver.fillAddress(wizard, 'IP address', '10.1.0.30');
   await goToNextPage(driver, wizard, 'Cluster Service Account');
-  await expectValuesRejected(driver, wizard, field(wizard, 'User name'), [
-    ['nobody', /The account was not found/],
-  ]);
+  await expectValueRejected(
+    driver,
+    wizard,
+    field(wizard, 'User name'),
+    'nobody',
+    /The account was not found/,
+  );
   await driver.fill(field(wizard, 'User name'), 'svc-cluster');
-  await enterServicePassword(driver, wizard);
+  await enterServicePassword(driver, wizard, 'new cluster account');
   await goBack(driver, wizard, 5);
   expect(await name.inputValue()).toBe('NEWCLUS');
   for (const page of ['Select Computer', 'Analyzing Configuration']) await goToNextPage(driver, wizard, page);
@@ -215,23 +227,51 @@ async function createCluster(driver: UiDriver): Promise<void> {
   await windowByTitle(driver, 'Cluster Administrator - [NEWCLUS]').waitFor();
 }
 
+/** Fails to connect because no cluster exists, and opens the dialog again. */
+async function checkOpenConnection(driver: UiDriver, window: Locator, dialog: Locator): Promise<void> {
+  await dialog.waitFor();
+  await checkScreen(driver, 'open connection');
+  await driver.choose(dialog.getByRole('button', { name: /Action/ }), 'Open connection to cluster');
+  await driver.press(button(dialog, 'OK'));
+  await dialog.getByRole('alertdialog').waitFor();
+  await checkScreen(driver, 'open connection, failed');
+  await answerMessageBox(driver, dialog, 'OK');
+  await cancelWizard(driver, dialog);
+  await checkScreen(driver, 'cluster administrator, not connected');
+  await driver.press(button(window, 'Open Connection...'));
+}
+
+/** Opens a dialog with one button, checks it, and closes it with another. */
+async function checkDialog(driver: UiDriver, open: string, screen: string, close: string): Promise<void> {
+  await driver.press(button(driver.page, open));
+  await checkScreen(driver, screen);
+  await driver.press(button(driver.page, close).last());
+}
+
+async function checkAnalysis(driver: UiDriver, wizard: Locator): Promise<void> {
+  await checkScreen(driver, 'new cluster analyzing');
+  await checkDialog(driver, 'View Log...', 'analysis log', 'Close');
+  await wizard.getByRole('treegrid', { name: 'Tasks' }).getByRole('row').nth(1).click();
+  await checkDialog(driver, 'Details...', 'analysis details', 'Close');
+}
+
 const ANALYSIS_DONE = /^(All checks passed|The analysis completed with warnings)/;
 
 /** Completes the service account password page, which both wizards have. */
-async function enterServicePassword(driver: UiDriver, wizard: Locator): Promise<void> {
+async function enterServicePassword(driver: UiDriver, wizard: Locator, screen: string): Promise<void> {
   const password = wizard.getByLabel('Password', { exact: true });
-  await expectValuesRejected(driver, wizard, password, [
-    ['', /Enter the password for svc-cluster/],
-    ['wrong', 'The password is incorrect.'],
-  ]);
+  await expectValueRejected(driver, wizard, password, '', /Enter the password for svc-cluster/);
   await driver.fill(password, PASSWORD);
+  await checkScreen(driver, screen);
   await goToNextPage(driver, wizard, 'Proposed Cluster Configuration');
 }
 
 async function chooseQuorum(driver: UiDriver, wizard: Locator): Promise<void> {
+  await checkScreen(driver, 'new cluster proposed');
   await driver.press(button(wizard, 'Quorum...'));
   const dialog = wizard.getByRole('dialog', { name: 'Cluster Configuration Quorum' });
   await driver.choose(dialog.getByRole('button', { name: /Quorum resource/ }), 'Majority Node Set');
+  await checkScreen(driver, 'new cluster quorum');
   await driver.press(button(dialog, 'OK'));
   await dialog.waitFor({ state: 'hidden' });
 }
@@ -241,7 +281,9 @@ async function runToCompletion(driver: UiDriver, wizard: Locator, heading: strin
   await goToNextPage(driver, wizard, heading);
   expect(await button(wizard, 'Cancel').isDisabled()).toBe(true);
   await skipUntil(driver, wizard.getByText('Done. Click Next to continue.'));
+  await checkScreen(driver, 'new cluster created');
   await goToNextPage(driver, wizard, /Completing/);
+  await checkScreen(driver, 'new cluster completing');
   await driver.press(button(wizard, 'Finish'));
   await wizard.waitFor({ state: 'hidden' });
 }
@@ -257,14 +299,8 @@ async function addNodes(driver: UiDriver): Promise<void> {
     await goToNextPage(driver, wizard, 'Select Computers');
   };
   await open();
-  for (const [name, why] of [
-    ['NODE1', 'The computer is already a cluster node.'],
-    ['NODE9', 'No computer named NODE9 was found.'],
-  ] as const) {
-    await driver.fill(computer, name);
-    await wizard.getByText(why).first().waitFor();
-    expect(await button(wizard, 'Add').isDisabled()).toBe(true);
-  }
+  await expectValueRejected(driver, wizard, computer, 'NODE1', 'The computer is already a cluster node.');
+  expect(await button(wizard, 'Add').isDisabled()).toBe(true);
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
   await cancelWizard(driver, wizard);
   await open();
@@ -279,10 +315,11 @@ async function addNodes(driver: UiDriver): Promise<void> {
   await driver.fill(computer, '');
   await driver.selectRow(listed, 'NODE4');
   await driver.press(button(wizard, 'Remove'));
+  await checkScreen(driver, 'add nodes computers');
   await goToNextPage(driver, wizard, 'Analyzing Configuration');
   await wizard.getByText(ANALYSIS_DONE).waitFor();
   await goToNextPage(driver, wizard, 'Cluster Service Account');
-  await enterServicePassword(driver, wizard);
+  await enterServicePassword(driver, wizard, 'add nodes account');
   await goBack(driver, wizard, 3);
   expect(await listed.getByRole('option').allInnerTexts()).toEqual(['NODE2', 'NODE3']);
   await driver.fill(computer, 'NODE4');

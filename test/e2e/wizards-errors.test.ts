@@ -3,13 +3,7 @@ import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
 import { button, windowByTitle } from '../support/play/ui-steps.ts';
-import {
-  cancelWizard,
-  expectValuesRejected,
-  expectWizardBlocked,
-  field,
-  goToNextPage,
-} from '../support/play/wizards.ts';
+import { cancelWizard, expectWizardBlocked, goToNextPage } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { degradedClusterSession } from '../support/screens/session-fixtures.ts';
 import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
@@ -22,7 +16,6 @@ describe('Cluster Administrator dialogs and wizards in a degraded cluster', () =
     await desk.start('Administrative Tools', 'Cluster Administrator');
     const driver = createPointerDriver(page);
     await checkConnectionErrors(driver);
-    await checkFirstNodeErrors(driver);
     await checkAddNodeErrors(driver);
     await checkMoveErrors(driver);
     expect(await listSubmittedCommands(page)).toEqual([]);
@@ -51,44 +44,16 @@ async function checkConnectionErrors(driver: UiDriver): Promise<void> {
   }
 }
 
-/** Checks the Select Computer page of the New Server Cluster Wizard. */
-async function checkFirstNodeErrors(driver: UiDriver): Promise<void> {
-  const window = windowByTitle(driver, 'Cluster Administrator');
-  const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
-  const wizard = window.getByRole('dialog', { name: 'New Server Cluster Wizard' });
-  await driver.choose(dialog.getByRole('button', { name: /Action/ }), 'Create new cluster');
-  await driver.press(button(dialog, 'OK'));
-  await goToNextPage(driver, wizard, 'Cluster Name and Domain');
-  await driver.fill(field(wizard, 'Cluster name'), 'NEWCLUS');
-  await goToNextPage(driver, wizard, 'Select Computer');
-  await expectValuesRejected(driver, wizard, wizard.getByRole('combobox', { name: 'Computer name' }), [
-    ['NODE1', 'The computer already belongs to a cluster.'],
-    ['NODE4', 'Windows is not running on NODE4.'],
-  ]);
-  await cancelWizard(driver, wizard);
-}
-
-/**
- * Checks the Add Nodes Wizard with two ineligible computers and one that fails the configuration analysis.
- */
+/** Checks the Add Nodes Wizard with a computer that fails the configuration analysis. */
 async function checkAddNodeErrors(driver: UiDriver): Promise<void> {
   const window = windowByTitle(driver, 'Cluster Administrator');
   const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
   const wizard = window.getByRole('dialog', { name: 'Add Nodes Wizard' });
-  await driver.press(button(window, 'Open Connection...'));
   await driver.choose(dialog.getByRole('button', { name: /Action/ }), 'Add nodes to cluster');
   await driver.fill(dialog.getByRole('combobox', { name: 'Cluster or server name' }), '.');
   await driver.press(button(dialog, 'OK'));
   await goToNextPage(driver, wizard, 'Select Computers');
   const computer = wizard.getByRole('combobox', { name: 'Computer name' });
-  for (const [name, why] of [
-    ['NODE3', 'The computer is already a cluster node.'],
-    ['NODE4', 'Windows is not running on NODE4.'],
-  ] as const) {
-    await driver.fill(computer, name);
-    await wizard.getByText(why).first().waitFor();
-    expect(await button(wizard, 'Add').isDisabled()).toBe(true);
-  }
   await driver.fill(computer, 'NODE2');
   await driver.press(button(wizard, 'Add'));
   await goToNextPage(driver, wizard, 'Analyzing Configuration');

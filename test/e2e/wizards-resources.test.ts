@@ -6,14 +6,15 @@ import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
 import { answerMessageBox, button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
 import {
   cancelWizard,
-  expectValuesRejected,
+  checkScreen,
+  expectValueRejected,
   expectWizardBlocked,
   field,
   goBack,
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { SYSTEM_ATTENDANT, sessionWithoutDataDisk } from '../support/screens/wizard-sessions.ts';
+import { sessionWithoutDataDisk } from '../support/screens/wizard-sessions.ts';
 import { listSubmittedCommands, mountServerScreen } from '../support/server-screen/mount.ts';
 
 /** An open Cluster Administrator window and the driver that operates it. */
@@ -36,10 +37,8 @@ describe('wizards and dialogs for groups and resources', () => {
     const tree = window.getByRole('treegrid', { name: 'Cluster tree' });
     const admin: AdminWindow = { driver, window, tree, list: window.getByRole('grid') };
     await newGroup(admin);
-    await resourceNames(admin);
     await ipAddress(admin);
     await networkName(admin);
-    await transactionCoordinator(admin);
     await builtInTypes(admin);
     await physicalDisk(admin);
     await groupsOfResources(admin);
@@ -105,14 +104,11 @@ async function newGroup({ driver, window, tree }: AdminWindow): Promise<void> {
   await open();
   const name = field(wizard, 'Name');
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
-  await expectValuesRejected(driver, wizard, name, [
-    ['evs1', 'This name is already in use.'],
-    ['A*', 'The name contains invalid characters.'],
-    ['x'.repeat(101), 'The name is too long.'],
-    [' ', 'Enter a name.'],
-  ]);
+  await checkScreen(driver, 'new group');
+  await expectValueRejected(driver, wizard, name, 'evs1', 'This name is already in use.');
   await driver.fill(name, 'Shares');
   await goToNextPage(driver, wizard, 'Preferred Owners');
+  await checkScreen(driver, 'new group owners');
   await cancelWizard(driver, wizard);
   await open();
   expect(await name.inputValue()).toBe('');
@@ -159,39 +155,18 @@ async function toDependencies(
   if (chosen.length > 0) await driver.moveOptions(wizard, 'Available resources', chosen);
 }
 
-/** Checks the name and resource type errors on the first page (G-10). */
-async function resourceNames(admin: AdminWindow): Promise<void> {
-  const { driver } = admin;
-  const wizard = await begin(admin, 'Shares', 'Network Name', 'Shares Name');
-  await expectValuesRejected(driver, wizard, field(wizard, 'Name'), [
-    ['cluster name', 'This name is already in use.'],
-    ['A*', 'The name contains invalid characters.'],
-    ['x'.repeat(101), 'The name is too long.'],
-    ['', 'Enter a name.'],
-  ]);
-  await driver.fill(field(wizard, 'Name'), 'Shares Name');
-  const type = wizard.getByRole('button', { name: /Resource type/ });
-  await driver.choose(type, 'Microsoft Exchange Information Store');
-  await expectWizardBlocked(wizard, 'The System Attendant creates resources of this type automatically.');
-  await driver.choose(type, 'Generic Service');
-  await goToNextPage(driver, wizard, 'Possible Owners');
-  await driver.press(button(wizard, '< Back'));
-  await cancelWizard(driver, wizard);
-}
-
 async function ipAddress(admin: AdminWindow): Promise<void> {
   const { driver } = admin;
-  const wizard = await begin(admin, 'Shares', 'IP Address', 'Shares IP');
-  await toDependencies(driver, wizard);
+  const wizard = await begin(admin, 'Shares', 'IP Address', 'cluster name');
+  await expectWizardBlocked(wizard, 'This name is already in use.');
+  await driver.fill(field(wizard, 'Name'), 'Shares IP');
+  await checkScreen(driver, 'new resource');
+  await goToNextPage(driver, wizard, 'Possible Owners');
+  await checkScreen(driver, 'new resource owners');
+  await goToNextPage(driver, wizard, 'Dependencies');
   await goToNextPage(driver, wizard, 'TCP/IP Address Parameters');
+  await checkScreen(driver, 'new resource tcpip');
   expect(await button(wizard, 'Finish').isDisabled()).toBe(true);
-  for (const [address, why] of [
-    ['10.1.0.30', 'The IP address is already in use.'],
-    ['10.9.0.40', /is not on any of the cluster's public networks/],
-  ] as const) {
-    await driver.fillAddress(wizard, 'Address', address);
-    await expectWizardBlocked(wizard, why);
-  }
   await driver.fillAddress(wizard, 'Address', '10.1.0.40');
   await driver.fillAddress(wizard, 'Subnet mask', '255.0.255.0');
   await expectWizardBlocked(wizard, 'The subnet mask is not valid.');
@@ -209,31 +184,16 @@ async function networkName(admin: AdminWindow): Promise<void> {
   await expectWizardBlocked(wizard, 'A required dependency (IP Address) is missing.');
   await driver.moveOptions(wizard, 'Available resources', ['Shares IP']);
   await goToNextPage(driver, wizard, 'Network Name Parameters');
+  await checkScreen(driver, 'new resource network name');
   const name = field(wizard, 'Name');
-  await expectValuesRejected(driver, wizard, name, [
-    ['evs1', 'This name is already in use.'],
-    ['NODE1', 'This name is already in use.'],
-    ['A NAME', 'The name contains invalid characters.'],
-    ['MORE-THAN-FIFTEEN', 'The name is too long.'],
-    ['', 'Enter a name.'],
-  ]);
+  await expectValueRejected(driver, wizard, name, 'evs1', 'This name is already in use.');
   await driver.fill(name, 'SHARES');
   await finish(admin, wizard);
-}
-
-async function transactionCoordinator(admin: AdminWindow): Promise<void> {
-  const wizard = await begin(admin, 'Shares', 'Distributed Transaction Coordinator', 'Second MSDTC');
-  await expectWizardBlocked(wizard, 'The cluster can have only one resource of this type.');
-  await cancelWizard(admin.driver, wizard);
 }
 
 /** Checks the resource types that are built into Windows. */
 async function builtInTypes(admin: AdminWindow): Promise<void> {
   const { driver } = admin;
-  const spooler = await begin(admin, 'Shares', 'Print Spooler', 'Spooler');
-  await toDependencies(driver, spooler, ['Shares Name']);
-  await expectWizardBlocked(spooler, 'A required dependency (Physical Disk) is missing.');
-  await cancelWizard(driver, spooler);
   await programPages(admin);
   const service = await begin(admin, 'Shares', 'Generic Service', 'Archive');
   await goToNextPage(driver, service, 'Possible Owners');
@@ -243,6 +203,7 @@ async function builtInTypes(admin: AdminWindow): Promise<void> {
   await goToNextPage(driver, service, 'Generic Service Parameters');
   await expectWizardBlocked(service, 'Specify the service name.');
   await driver.fill(field(service, 'Service name'), 'Archive');
+  await checkScreen(driver, 'new resource generic service');
   await driver.press(service.getByRole('checkbox', { name: 'Use Network Name for computer name' }));
   await goToNextPage(driver, service, 'Registry Replication');
   await driver.press(button(service, 'Add...'));
@@ -250,6 +211,7 @@ async function builtInTypes(admin: AdminWindow): Promise<void> {
   await driver.fill(field(key, 'Root registry key'), 'Software\\Nobody');
   await driver.press(button(key, 'OK'));
   await expectWizardBlocked(service, 'Registry key Software\\Nobody was not found on NODE2.');
+  await checkScreen(driver, 'new resource registry replication, rejected');
   await driver.selectRow(service.getByRole('listbox', { name: 'Root registry keys' }), 'Software\\Nobody');
   await driver.press(button(service, 'Remove'));
   await finish(admin, service);
@@ -257,17 +219,18 @@ async function builtInTypes(admin: AdminWindow): Promise<void> {
   await toDependencies(driver, share);
   await goToNextPage(driver, share, 'File Share Parameters');
   await driver.fill(field(share, 'Share name'), 'Public');
-  await expectValuesRejected(driver, share, field(share, 'Path'), [
-    ['', 'Specify the path.'],
-    ['Public', 'Public is not valid. Enter a full path'],
-  ]);
+  await driver.press(share.getByRole('radio', { name: 'Allow this number of users' }));
+  await driver.fill(field(share, 'Users'), '20');
+  await expectValueRejected(
+    driver,
+    share,
+    field(share, 'Path'),
+    'Public',
+    'Public is not valid. Enter a full path',
+  );
+  await checkScreen(driver, 'new resource file share, rejected');
+  await driver.press(share.getByRole('radio').first());
   await driver.fill(field(share, 'Path'), 'C:\\Public');
-  await expectValuesRejected(driver, share, field(share, 'Share name'), [
-    ['', 'Specify the share name.'],
-    ['A:B', 'The name contains invalid characters.'],
-    ['x'.repeat(81), 'The name is too long.'],
-  ]);
-  await driver.fill(field(share, 'Share name'), 'Public');
   await goBack(driver, share, 1);
   await goToNextPage(driver, share, 'File Share Parameters');
   expect(await field(share, 'Share name').inputValue()).toBe('Public');
@@ -283,33 +246,35 @@ async function programPages(admin: AdminWindow): Promise<void> {
   await expectWizardBlocked(application, 'Specify the command line.');
   await driver.fill(field(application, 'Command line'), 'tool.exe');
   await expectWizardBlocked(application, 'Specify the current directory.');
-  await expectValuesRejected(driver, application, field(application, 'Current directory'), [
-    ['Tools', 'Tools is not valid. Enter a full path'],
-  ]);
+  await expectValueRejected(
+    driver,
+    application,
+    field(application, 'Current directory'),
+    'Tools',
+    'Tools is not valid. Enter a full path',
+  );
   await cancelWizard(driver, application);
   const script = await begin(admin, 'Shares', 'Generic Script', 'Script');
   await toDependencies(driver, script);
   await goToNextPage(driver, script, 'Generic Script Parameters');
   await expectWizardBlocked(script, 'Specify the script file path.');
-  await expectValuesRejected(driver, script, field(script, 'Script filepath'), [
-    ['a.vbs', 'a.vbs is not valid. Enter a full path'],
-  ]);
+  await expectValueRejected(
+    driver,
+    script,
+    field(script, 'Script filepath'),
+    'a.vbs',
+    'a.vbs is not valid. Enter a full path',
+  );
   await cancelWizard(driver, script);
 }
 
-/**
- * Checks that the System Attendant requires a disk and that a disk cannot be added twice, then adds the data
- * disk.
- */
+/** Checks that a disk cannot be added twice, then adds the data disk. */
 async function physicalDisk(admin: AdminWindow): Promise<void> {
   const { driver } = admin;
-  const attendant = await begin(admin, 'EVS1', 'Microsoft Exchange System Attendant', SYSTEM_ATTENDANT);
-  await toDependencies(driver, attendant, ['EVS1 Network Name']);
-  await expectWizardBlocked(attendant, 'A required dependency (Physical Disk) is missing.');
-  await cancelWizard(driver, attendant);
   const wizard = await begin(admin, 'EVS1', 'Physical Disk', 'Disk S:');
   await toDependencies(driver, wizard);
   await goToNextPage(driver, wizard, 'Disk Parameters');
+  await checkScreen(driver, 'new resource disk');
   const disks = wizard.getByRole('listbox', { name: 'Disk' });
   await disks.getByRole('option', { name: /^Disk Q:/ }).click();
   await expectWizardBlocked(wizard, 'The disk is already a cluster resource.');
@@ -325,9 +290,13 @@ async function spoolFolder(admin: AdminWindow): Promise<void> {
   await toDependencies(driver, wizard, ['EVS1 Network Name', 'Disk S:']);
   await goToNextPage(driver, wizard, 'Print Spooler Parameters');
   await expectWizardBlocked(wizard, 'Specify the spool folder.');
-  await expectValuesRejected(driver, wizard, field(wizard, 'Spool folder'), [
-    ['Spool', 'Spool is not valid. Enter a full path'],
-  ]);
+  await expectValueRejected(
+    driver,
+    wizard,
+    field(wizard, 'Spool folder'),
+    'Spool',
+    'Spool is not valid. Enter a full path',
+  );
   await cancelWizard(driver, wizard);
 }
 
@@ -344,6 +313,8 @@ async function groupsOfResources({ driver, window, tree, list }: AdminWindow): P
     await driver.page.getByRole('menuitem', { name: item }).filter({ hasText: why }).waitFor();
   for (let menu = 0; menu < 2; menu += 1) await driver.page.keyboard.press('Escape');
   await driver.command(window, list, 'Archive', ['Delete']);
+  await window.getByRole('alertdialog').waitFor();
+  await checkScreen(driver, 'confirmation, delete');
   await answerMessageBox(driver, window, 'Yes');
   await list.getByRole('row', { name: 'Archive' }).waitFor({ state: 'hidden' });
   const change = () => driver.command(window, list, 'Public', ['Change Group', 'EVS1']);

@@ -2,6 +2,7 @@ import type { Locator } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { openComponentSelection } from '../support/play/exchange-setup.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { runAtPrompt } from '../support/play/prompt.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
@@ -17,7 +18,8 @@ import {
 } from '../support/play/ui-steps.ts';
 import {
   cancelWizard,
-  expectValuesRejected,
+  checkScreen,
+  expectValueRejected,
   expectWizardBlocked,
   field,
   goBack,
@@ -51,13 +53,10 @@ describe('the Windows and Setup wizards', () => {
   it('check the prerequisites of Exchange Setup and install the missing components', async () => {
     const page = await mountServerScreen(sessionBeforeExchangeSetup(), 'NODE2');
     const driver = createPointerDriver(page);
-    await checkMissingComponents(driver);
     await components(driver);
     await checkClusterPrerequisites(driver);
     await switchScreen(driver, 'NODE1');
     await setup(driver);
-    await switchScreen(driver, 'NODE2');
-    await checkConcurrentSetup(driver);
     expect(await listSubmittedCommands(page)).toMatchObject([
       { type: 'installWindowsComponents', node: 'NODE2', components: ['smtp', 'nntp'] },
       { type: 'startClusterService', node: 'NODE2' },
@@ -86,6 +85,7 @@ describe('the Windows and Setup wizards', () => {
 async function initializeDisks(driver: UiDriver, window: Locator): Promise<void> {
   const wizard = window.getByRole('dialog', { name: 'Initialize and Convert Disk Wizard' });
   await goToNextPage(driver, wizard, 'Select Disks to Initialize');
+  await checkScreen(driver, 'initialize select');
   const box = (number: number) => wizard.getByRole('checkbox', { name: new RegExp(`^Disk ${number} `) });
   for (const number of [1, 2]) await driver.press(box(number));
   await expectWizardBlocked(wizard, 'Select at least one disk.');
@@ -95,6 +95,7 @@ async function initializeDisks(driver: UiDriver, window: Locator): Promise<void>
   await goToNextPage(driver, wizard, 'Select Disks to Initialize');
   if (!(await box(2).isChecked())) await driver.press(box(2));
   await goToNextPage(driver, wizard, 'Select Disks to Convert');
+  await checkScreen(driver, 'initialize convert');
   // Both disks remain basic by default.
   expect(await box(2).isChecked()).toBe(false);
   await driver.press(box(2));
@@ -114,24 +115,28 @@ async function newPartition(driver: UiDriver, window: Locator): Promise<void> {
   const picture = window.getByRole('listbox', { name: 'Disks on NODE1' });
   const wizard = window.getByRole('dialog', { name: 'New Partition Wizard' });
   const label = wizard.getByRole('textbox', { name: 'Volume label' });
-  const open = async () => {
-    await driver.command(window, picture, 'Disk 1', ['New Partition...']);
-    for (const page of ['Select Partition Type', 'Specify Partition Size', 'Assign Drive Letter or Path'])
-      await goToNextPage(driver, wizard, page);
-    await checkMountPointErrors(driver, wizard);
-    await driver.choose(wizard.getByRole('button', { name: /Drive letter:/ }), 'Q:');
-    await goToNextPage(driver, wizard, 'Format Partition');
+  const open = () => driver.command(window, picture, 'Disk 1', ['New Partition...']);
+  const checkNextPage = async (heading: string) => {
+    await goToNextPage(driver, wizard, heading);
+    await checkScreen(driver, `partition ${heading}`);
   };
   await open();
-  await driver.choose(wizard.getByRole('button', { name: /File system/ }), 'FAT32');
-  await expectValuesRejected(driver, wizard, label, [
-    ['LongerThanEleven', 'The name is too long.'],
-    ['A*', 'The name contains invalid characters.'],
-  ]);
+  await goToNextPage(driver, wizard, 'Select Partition Type');
   await cancelWizard(driver, wizard);
   await open();
+  for (const page of ['Select Partition Type', 'Specify Partition Size', 'Assign Drive'])
+    await checkNextPage(page);
+  await checkMountPointErrors(driver, wizard);
+  await driver.choose(wizard.getByRole('button', { name: /Drive letter:/ }), 'Q:');
+  await checkNextPage('Format Partition');
+  const fileSystem = wizard.getByRole('button', { name: /File system/ });
+  expect(await fileSystem.textContent()).toContain('NTFS');
+  await driver.choose(fileSystem, 'FAT32');
+  await expectValueRejected(driver, wizard, label, 'LongerThanEleven', 'The name is too long.');
+  await driver.choose(fileSystem, 'NTFS');
   await driver.fill(label, 'Quorum');
   await goToNextPage(driver, wizard, /Completing/);
+  await checkScreen(driver, 'partition completing');
   await goBack(driver, wizard, 1);
   expect(await label.inputValue()).toBe('Quorum');
   await goBack(driver, wizard, 1);
@@ -145,10 +150,13 @@ async function newPartition(driver: UiDriver, window: Locator): Promise<void> {
 /** A mount point must be on a shared volume that this computer can access (L-14). */
 async function checkMountPointErrors(driver: UiDriver, wizard: Locator): Promise<void> {
   await driver.press(wizard.getByRole('radio', { name: 'Mount in an empty NTFS folder' }));
-  await expectValuesRejected(driver, wizard, wizard.getByRole('textbox', { name: 'Folder:' }), [
-    ['Logs', /Specify a folder in the root of a volume/],
-    ['C:\\Logs', /Folders on drive C: are available only to the local server/],
-  ]);
+  await expectValueRejected(
+    driver,
+    wizard,
+    wizard.getByRole('textbox', { name: 'Folder:' }),
+    'Logs',
+    /Specify a folder in the root of a volume/,
+  );
   await driver.press(wizard.getByRole('radio', { name: 'Assign a drive letter' }));
 }
 
@@ -165,20 +173,15 @@ async function newUser(driver: UiDriver): Promise<void> {
     await answerMessageBox(driver, window, 'OK');
   };
   await driver.command(window, tree, 'Users', ['New', 'User']);
+  await checkScreen(driver, 'new user names');
   await driver.fill(field(wizard, 'First name:'), 'Cluster');
   await driver.fill(field(wizard, 'Initials:'), 'M');
   await driver.fill(field(wizard, 'Last name:'), 'Service');
   expect(await field(wizard, 'Full name:').inputValue()).toBe('Cluster M. Service');
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
-  for (const [name, why] of [
-    ['a/b', /contains invalid characters/],
-    ['x'.repeat(21), /too long/],
-  ] as const) {
-    await driver.fill(logonName, name);
-    await expectErrorBox(why);
-  }
   await driver.fill(logonName, 'svc-cluster');
   await goToNextPage(driver, wizard, 'Password');
+  await checkScreen(driver, 'new user password');
   const [password, confirmation] = [
     wizard.getByLabel('Password:', { exact: true }),
     wizard.getByLabel('Confirm password:'),
@@ -195,6 +198,7 @@ async function newUser(driver: UiDriver): Promise<void> {
   await expectErrorBox(/Clear one of the two check boxes/);
   await driver.press(wizard.getByRole('checkbox', { name: /must change password/ }));
   await goToNextPage(driver, wizard, 'Summary');
+  await checkScreen(driver, 'new user summary');
   await goBack(driver, wizard, 2);
   expect(await logonName.inputValue()).toBe('svc-cluster');
   await goToNextPage(driver, wizard, 'Password');
@@ -255,14 +259,6 @@ async function addresses(driver: UiDriver): Promise<void> {
   await status.waitFor({ state: 'detached' });
 }
 
-/** Exchange Setup cannot continue if required Windows components are missing. */
-async function checkMissingComponents(driver: UiDriver): Promise<void> {
-  const window = await openComponentSelection(driver, 'NODE2');
-  await goToNextPage(driver, window, 'Prerequisites');
-  await expectWizardBlocked(window, /Windows components are missing on NODE2/);
-  await cancelWizard(driver, window);
-}
-
 async function components(driver: UiDriver): Promise<void> {
   const open = async () => {
     const path = ['Control Panel', 'Add or Remove Programs'];
@@ -272,19 +268,31 @@ async function components(driver: UiDriver): Promise<void> {
   };
   const box = (window: Locator, name: string) => window.getByRole('checkbox', { name });
   const first = await open();
+  await checkScreen(driver, 'windows components');
   await driver.press(box(first, 'SMTP Service'));
   await driver.press(box(first, 'SMTP Service'));
   await expectWizardBlocked(first, 'Select a component that is not already installed.');
   await cancelWizard(driver, first);
   const window = await open();
-  for (const name of ['SMTP Service', 'NNTP Service']) await driver.press(box(window, name));
-  await goToNextPage(driver, window, 'Configuring Components');
+  for (const name of ['SMTP Service', 'NNTP Service']) await box(window, name).press('Space');
+  await driver.page.keyboard.press('Enter');
+  await window.getByRole('heading', { name: 'Configuring Components' }).waitFor();
+  await checkScreen(driver, 'windows components, in progress');
   await skipUntil(driver, window.getByText('You have successfully completed'));
   await driver.press(button(window, 'Finish'));
 }
 
 async function setup(driver: UiDriver): Promise<void> {
-  const window = await openComponentSelection(driver, 'NODE1');
+  const window = await openConsole(driver, 'NODE1', ['Exchange CD', 'Setup'], 'Exchange Server 2003 Setup');
+  await window.getByRole('heading', { name: /Welcome to the Exchange/ }).waitFor();
+  await checkScreen(driver, 'setup welcome');
+  await goToNextPage(driver, window, 'License Agreement');
+  await checkScreen(driver, 'setup license');
+  await driver.press(window.getByRole('radio', { name: 'I do not agree' }));
+  await expectWizardBlocked(window, 'You must accept the agreement to continue.');
+  await driver.press(window.getByRole('radio', { name: 'I agree', exact: true }));
+  await goToNextPage(driver, window, 'Component Selection');
+  await checkScreen(driver, 'setup components');
   const action = (component: string) =>
     window.getByRole('button', { name: new RegExp(`Action for ${component}`) });
   await driver.choose(action('Microsoft Exchange$|Microsoft Exchange [A-Z][a-z]+$'), 'Custom');
@@ -292,21 +300,29 @@ async function setup(driver: UiDriver): Promise<void> {
   await expectWizardBlocked(window, /^Select both "Messaging and Collaboration Services/);
   await driver.choose(action('Microsoft Exchange System Management Tools'), 'Install');
   const path = window.getByRole('textbox', { name: 'Install path' });
-  await expectValuesRejected(driver, window, path, [
-    ['Q:\\Exchsrvr', /Install the program files on a local drive/],
-  ]);
+  await expectValueRejected(
+    driver,
+    window,
+    path,
+    'Q:\\Exchsrvr',
+    /Install the program files on a local drive/,
+  );
   await driver.fill(path, 'C:\\Exchsrvr');
   await goToNextPage(driver, window, 'Prerequisites');
   await window.getByText('All prerequisites are met.').waitFor();
   await clickNext(driver, window);
   await driver.press(button(window.getByRole('alertdialog'), 'OK'));
   await window.getByRole('heading', { name: 'Installation Summary' }).waitFor();
+  await checkScreen(driver, 'setup summary');
   await goBack(driver, window, 3);
   expect(await window.getByRole('radio', { name: 'I agree', exact: true }).isChecked()).toBe(true);
   for (const page of ['Component Selection', 'Prerequisites']) await goToNextPage(driver, window, page);
   await clickNext(driver, window);
   await driver.press(button(window.getByRole('alertdialog'), 'OK'));
   await goToNextPage(driver, window, 'Component Progress');
+  await checkScreen(driver, 'setup progress');
+  await skipUntil(driver, window.getByRole('heading', { name: /Completing/ }));
+  await checkScreen(driver, 'setup completion');
 }
 
 /** The prerequisite list updates while it is open. Fixing one problem reveals the next. */
@@ -322,48 +338,41 @@ async function checkClusterPrerequisites(driver: UiDriver): Promise<void> {
   await cancelWizard(driver, window);
 }
 
-/** Setup is blocked on NODE2 while it is running on NODE1 (E-39a). */
-async function checkConcurrentSetup(driver: UiDriver): Promise<void> {
-  const window = await openComponentSelection(driver, 'NODE2');
-  await goToNextPage(driver, window, 'Prerequisites');
-  await expectWizardBlocked(
-    window,
-    'Setup is running on another node. Install Exchange on one node at a time.',
-  );
-  await driver.press(button(window, 'Cancel'));
-}
-
 /** Triggers each error, goes back and then installs. Cancel is disabled on a server without Windows. */
 async function windowsSetup(driver: UiDriver): Promise<void> {
   const setup = driver.page.locator('.ws-screen');
   await setup.getByRole('heading', { name: 'Installation CD' }).waitFor();
+  await checkScreen(driver, 'windows setup, cd');
   expect(await button(setup, 'Cancel').isDisabled()).toBe(true);
   const cd = setup.getByRole('radio', { name: /Enterprise Edition/ });
-  await driver.press(cd);
-  await goToNextPage(driver, setup, 'Computer Name and Administrator Password');
+  await createKeyboardDriver(driver.page).press(cd);
+  await driver.page.keyboard.press('Enter');
+  await setup.getByRole('heading', { name: 'Computer Name and Administrator Password' }).waitFor();
   const name = field(setup, 'Computer name:');
-  await expectValuesRejected(driver, setup, name, [
-    ['', 'Enter a name.'],
-    ['A NAME', 'The name contains invalid characters.'],
-    ['node2', 'This name is already in use.'],
-  ]);
+  await expectValueRejected(driver, setup, name, '', 'Enter a name.');
   await driver.fill(name, 'NODE1');
   await driver.fill(setup.getByLabel('Administrator password:'), 'Adm1n-room');
-  await expectValuesRejected(driver, setup, setup.getByLabel('Confirm password:'), [
-    ['Adm1n-rom', 'The passwords do not match.'],
-  ]);
+  await expectValueRejected(
+    driver,
+    setup,
+    setup.getByLabel('Confirm password:'),
+    'Adm1n-rom',
+    'The passwords do not match.',
+  );
+  await checkScreen(driver, 'windows setup, passwords differ');
   await driver.fill(setup.getByLabel('Confirm password:'), 'Adm1n-room');
   await goToNextPage(driver, setup, 'Networking Settings');
-  await expectValuesRejected(driver, setup, field(setup, 'Workgroup:'), [
-    ['', 'Enter a name.'],
-    ['A GROUP', 'The name contains invalid characters.'],
-  ]);
+  await checkScreen(driver, 'windows setup, workgroup');
+  await expectValueRejected(driver, setup, field(setup, 'Workgroup:'), '', 'Enter a name.');
   await driver.fill(field(setup, 'Workgroup:'), 'ROOM');
   await goToNextPage(driver, setup, 'Ready to Install');
+  await checkScreen(driver, 'windows setup, ready');
   await goBack(driver, setup, 3);
   expect(await cd.isChecked()).toBe(true);
   await goToNextPage(driver, setup, 'Computer Name and Administrator Password');
   expect(await name.inputValue()).toBe('NODE1');
   for (const page of ['Networking Settings', 'Ready to Install']) await goToNextPage(driver, setup, page);
   await driver.press(button(setup, 'Install'));
+  await driver.page.getByText('Formatting the system drive').waitFor();
+  await checkScreen(driver, 'windows setup, text mode');
 }

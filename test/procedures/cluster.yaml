@@ -70,10 +70,10 @@
       tests: [level-01, cluster-wizards]
     - do: Select the first node
       where: Select Computer page. Click Advanced... for a minimum configuration
-      tests: [level-01, screens, wizards]
+      tests: [level-01, cluster-wizards, wizards]
     - do: Review the analysis results
       where: Analyzing Configuration page (View Log, Details, Re-analyze)
-      tests: [level-01, screens, wizards]
+      tests: [level-01, cluster-wizards, wizards]
     - do: Enter the cluster IP address
       where: IP Address page
       tests: [level-01, cluster-wizards]
@@ -83,7 +83,7 @@
     - do: Review the proposed configuration
       where: Proposed Cluster Configuration page ▸ Quorum... (Q-1, Q-3, Q-7)
       commands: [createCluster]
-      tests: [level-01, level-23, screens, wizards]
+      tests: [level-01, level-23, cluster-wizards, wizards]
     - do: Wait for the cluster to be created
       where: Creating the Cluster page
       tests: [level-01]

@@ -12,7 +12,7 @@
 - window: New Server Cluster
   page: Cluster Name and Domain
   refused: Empty, duplicate, invalid or overlong name; unknown domain
-  tests: [cluster-wizards]
+  tests: [cluster-wizards, wizard-errors]
 - window: New Server Cluster
   page: Select Computer
   refused: Unknown computer
@@ -20,7 +20,7 @@
 - window: New Server Cluster
   page: Select Computer
   refused: Computer is already a node or is not running Windows
-  tests: [refused]
+  tests: [wizard-errors]
 - window: Add Nodes
   page: Analyzing Configuration
   refused: Analysis error, such as no storage path, an unsupported edition, or a missing or different domain
@@ -28,19 +28,19 @@
 - window: New Server Cluster
   page: IP Address
   refused: Address is in use or in the wrong subnet
-  tests: [cluster-wizards]
+  tests: [cluster-wizards, wizard-errors]
 - window: New Server Cluster
   page: Cluster Service Account
   refused: Unknown account; missing or incorrect password
-  tests: [cluster-wizards]
+  tests: [cluster-wizards, wizard-errors]
 - window: Add Nodes
   page: Select Computers
   refused: No computer selected; computer is unknown, already a node, already listed or not running Windows
-  tests: [cluster-wizards, refused]
+  tests: [cluster-wizards, wizard-errors]
 - window: Add Nodes
   page: Cluster Service Account
   refused: Missing or incorrect password
-  tests: [cluster-wizards]
+  tests: [cluster-wizards, wizard-errors]
 - window: Add Nodes
   page: Adding Nodes
   refused: Last computer is off when the wizard reaches it. It is rolled back, and the other nodes remain
@@ -48,25 +48,25 @@
 - window: New Group
   page: New Group
   refused: Empty, duplicate, invalid or overlong name
-  tests: [resource-wizards]
+  tests: [resource-wizards, wizard-errors]
 - window: New Resource
   page: New Resource
   refused: >-
     Empty, duplicate (including for a Network Name), invalid or overlong name; second resource of a
     single-instance type; type that the System Attendant creates
-  tests: [resource-wizards]
+  tests: [resource-wizards, wizard-errors]
 - window: New Resource
   page: Dependencies
   refused: Network Name without an IP address; Print Spooler or System Attendant without a disk
-  tests: [resource-wizards]
+  tests: [resource-wizards, wizard-errors]
 - window: New Resource
   page: TCP/IP Address Parameters
   refused: Address is in use or in the wrong subnet; invalid subnet mask
-  tests: [resource-wizards]
+  tests: [resource-wizards, wizard-errors]
 - window: New Resource
   page: Network Name Parameters
   refused: Empty, invalid or overlong name; name is in use by a server or resource
-  tests: [resource-wizards]
+  tests: [resource-wizards, wizard-errors]
 - window: New Resource
   page: Disk Parameters
   refused: Disk is already a cluster resource
@@ -74,7 +74,7 @@
 - window: New Resource
   page: File Share Parameters
   refused: Empty, invalid or overlong name; missing or incomplete path
-  tests: [resource-wizards]
+  tests: [resource-wizards, wizard-errors]
 - window: New Resource
   page: Generic Application Parameters
   refused: Missing command line; missing or incomplete current directory path
@@ -102,11 +102,11 @@
 - window: New Resource
   page: Data Directory (also in the Cluster Application Wizard)
   refused: Path is empty, invalid or not on one of the group's disks
-  tests: [application-wizard-browser]
+  tests: [application-wizard-browser, wizard-errors]
 - window: Cluster Application
   page: All pages
   refused: See the wizard's test
-  tests: [application-wizard-browser]
+  tests: [application-wizard-browser, wizard-errors]
 - window: Change Group
   page: Confirmation prompt
   refused: User clicks No
@@ -147,23 +147,23 @@
 - window: Windows Setup
   page: Computer Name and Administrator Password
   refused: Empty, invalid or duplicate name; passwords do not match
-  tests: [windows-wizards]
+  tests: [windows-wizards, wizard-errors]
 - window: Windows Setup
   page: Networking Settings
   refused: Empty or invalid workgroup name
-  tests: [windows-wizards]
+  tests: [windows-wizards, wizard-errors]
 - window: New Partition
   page: Assign Drive Letter or Path
   refused: Path is not a folder below a drive root or is on drive C (letters in use are not offered)
-  tests: [windows-wizards]
+  tests: [windows-wizards, wizard-errors]
 - window: New Partition
   page: Format Partition
   refused: Label is too long for FAT32 or contains invalid characters
-  tests: [windows-wizards]
+  tests: [windows-wizards, wizard-errors]
 - window: New Object - User
   page: User names
   refused: Empty, duplicate, invalid or overlong name
-  tests: [windows-wizards]
+  tests: [windows-wizards, wizard-errors]
 - window: New Object - User
   page: Password
   refused: Passwords do not match or are too short; mutually exclusive check boxes
@@ -191,25 +191,25 @@
 - window: Exchange Setup
   page: Component Selection
   refused: Exchange is already installed
-  tests: [exchange-wizards]
+  tests: [wizard-errors]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
     Missing Windows components; Cluster service is stopped; MSDTC is not online; Setup is running on another
     node
-  tests: [windows-wizards]
+  tests: [windows-wizards, wizard-errors]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
     Forest is not prepared; node is not a domain member; user is not a local administrator; removal while the
     service is stopped or the node hosts a virtual server
-  tests: [exchange-wizards]
+  tests: [exchange-wizards, wizard-errors]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
     Too many virtual servers; removal from the last node while a virtual server exists elsewhere; user has no
     role in the organization
-  tests: [exchange-wizards]
+  tests: [wizard-errors]
 - window: Exchange Setup
   page: Prerequisites
   refused: >-
@@ -219,7 +219,7 @@
 - window: Exchange Setup
   page: Administrator Account
   refused: Empty or unknown account name
-  tests: [exchange-wizards]
+  tests: [exchange-wizards, wizard-errors]
 - window: Exchange Administration Delegation
   page: Users or Groups, Delegate Control
   refused: No changes; removing the last Full Administrator; user has no role; empty or unknown account name
@@ -249,17 +249,17 @@
   refused: >-
     Empty fields; address in use; invalid subnet mask; name is not fully qualified; cluster already exists
     (checked in the menu)
-  tests: [load-balancing-browser]
+  tests: [load-balancing-browser, wizard-errors]
 - window: Load-balanced cluster, New
   page: Port Rules
   refused: Overlapping ranges; end port is below the start port; UDP without affinity
-  tests: [load-balancing-browser]
+  tests: [load-balancing-browser, wizard-errors]
 - window: Load-balanced cluster, New and Add Host
   page: Connect
   refused: >-
     Computer is unreachable, is a server cluster node, is in a different subnet, has no static address or is
     already a host
-  tests: [load-balancing-browser]
+  tests: [load-balancing-browser, wizard-errors]
 - window: Load-balanced cluster, Add Host
   page: Host Parameters
   refused: Priority is in use

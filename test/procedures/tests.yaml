@@ -5,6 +5,7 @@ resource-wizards: test/e2e/wizards-resources.test.ts
 windows-wizards: test/e2e/wizards-windows.test.ts
 exchange-wizards: test/e2e/wizards-exchange.test.ts
 refused: test/e2e/wizards-errors.test.ts
+wizard-errors: test/unit/consoles/wizard-errors.slow.test.ts
 cluster-cases: test/scenarios/cluster-operations.yaml
 wizards: test/unit/consoles/cluster-administrator/wizards.test.ts
 analysis: test/unit/domain/windows/analysis.test.ts

@@ -200,16 +200,16 @@
       tests: [screens]
     - do: Wait for the wizard to open
       where: New Resource
-      tests: [screens, by-hand]
+      tests: [resource-wizards, by-hand]
     - do: Enter a name
       where: New Resource page
-      tests: [screens, by-hand]
+      tests: [resource-wizards, by-hand]
     - do: Enter a description
       where: New Resource page
       tests: [by-hand]
     - do: Select the resource type
       where: New Resource page
-      tests: [screens, by-hand]
+      tests: [resource-wizards, by-hand]
     - do: Verify that the correct group is selected
       where: New Resource page
       tests: [by-hand]
@@ -221,7 +221,7 @@
       tests: [by-hand]
     - do: Select the disk
       where: Disk Parameters page (E-28)
-      tests: [screens, by-hand, resource-wizards]
+      tests: [by-hand, resource-wizards]
     - do: Click Finish
       where: Last page
       commands: [createResource]

@@ -1,16 +1,14 @@
 import type { Locator } from 'playwright-core';
 import type { UiDriver } from './ui-driver.ts';
 import { openConsole } from './ui-steps.ts';
-import { expectWizardBlocked, goToNextPage } from './wizards.ts';
+import { goToNextPage } from './wizards.ts';
 
 const TITLE = 'Exchange Server 2003 Setup';
 
-/** Advances Exchange Setup to Component Selection, checking that the license agreement must be accepted. */
+/** Advances Exchange Setup to Component Selection. */
 export async function openComponentSelection(driver: UiDriver, node: string): Promise<Locator> {
   const window = await openConsole(driver, node, ['Exchange CD', 'Setup'], TITLE);
   await goToNextPage(driver, window, 'License Agreement');
-  await driver.press(window.getByRole('radio', { name: 'I do not agree' }));
-  await expectWizardBlocked(window, 'You must accept the agreement to continue.');
   await driver.press(window.getByRole('radio', { name: 'I agree', exact: true }));
   await goToNextPage(driver, window, 'Component Selection');
   return window;

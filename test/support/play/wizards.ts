@@ -1,5 +1,6 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
+import { findScreenProblems, SERVER_SCREEN } from '../screens/screen-problems.ts';
 import type { UiDriver } from './ui-driver.ts';
 import { button, clickNext } from './ui-steps.ts';
 
@@ -16,17 +17,21 @@ export async function expectWizardBlocked(wizard: Locator, message: string | Reg
   }
 }
 
-/** Enters each value and asserts that the wizard rejects it. */
-export async function expectValuesRejected(
+/** Enters a value and asserts that the wizard rejects it. Further cases belong in `wizard-errors.slow.test.ts`. */
+export async function expectValueRejected(
   driver: UiDriver,
   wizard: Locator,
   target: Locator,
-  cases: readonly (readonly [text: string, why: string | RegExp])[],
+  text: string,
+  message: string | RegExp,
 ): Promise<void> {
-  for (const [text, message] of cases) {
-    await driver.fill(target, text);
-    await expectWizardBlocked(wizard, message);
-  }
+  await driver.fill(target, text);
+  await expectWizardBlocked(wizard, message);
+}
+
+/** Checks the server screen's layout and accessibility. After a problem, the test continues and then fails. */
+export async function checkScreen({ page }: Pick<UiDriver, 'page'>, screen: string): Promise<void> {
+  expect.soft(await findScreenProblems(page, screen, SERVER_SCREEN)).toEqual([]);
 }
 
 /** Clicks Next and waits for the next page's heading. */

@@ -11,6 +11,9 @@ import { isSampled } from '../sample.ts';
 type Size = keyof typeof VIEWPORTS;
 type FindProblems = () => Promise<readonly string[]>;
 
+/** Selects the server screen and its menus, which are rendered outside the panel. */
+export const SERVER_SCREEN = '.kvm-panel, .c-popover';
+
 /** Selects the axe rules whose result depends on the viewport size. */
 const SIZE_DEPENDENT_RULES = { runOnly: ['scrollable-region-focusable'] };
 const WITHOUT_CONTRAST = { rules: { 'color-contrast': { enabled: false } } };

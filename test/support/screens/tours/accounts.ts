@@ -1,4 +1,4 @@
-import { sessionBeforeDomainJoin, sessionNearEvent } from '../session-fixtures.ts';
+import { sessionNearEvent } from '../session-fixtures.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
 
 const TOOLS = 'Administrative Tools';
@@ -38,38 +38,15 @@ const rights = desktopTour('Local groups and user rights', built, 'NODE2', async
   await driver.press('Cancel');
 });
 
-/** Steps through the Exchange Administration Delegation Wizard, goes back and cancels (E-35). */
-const delegation = desktopTour(
-  'Exchange Administration Delegation',
-  built,
-  'NODE1',
-  async (driver, check) => {
-    const { page } = driver;
-    await driver.start(TOOLS, 'Active Directory Users and Computers');
-    await driver.row('Administrator').dblclick();
-    await driver.tab('Member Of');
-    await page.getByRole('option', { name: 'Enterprise Admins' }).waitFor();
-    await check('member of');
-    await driver.press('Cancel');
-    await driver.pick('Action', 'Delegate Exchange Control...');
-    await page.getByRole('heading', { name: /Welcome to the Exchange Administration/ }).waitFor();
-    await driver.next('Users or Groups');
-    await check('delegation users');
-    await driver.press('Add...');
-    await page.getByRole('dialog', { name: 'Delegate Control' }).waitFor();
-    await page.getByRole('combobox').fill('corp\\domain admins');
-    await driver.choose('Role:', 'Exchange Administrator');
-    await check('delegate control');
-    await driver.press('OK');
-    await page.getByRole('option', { name: 'CORP\\Domain Admins: Exchange Administrator' }).waitFor();
-    await driver.next(/Completing/);
-    await check('delegation summary');
-    await driver.press('< Back');
-    await page.getByRole('option', { name: 'CORP\\Domain Admins: Exchange Administrator' }).waitFor();
-    await driver.press('Cancel');
-    await page.getByRole('heading', { name: 'Users or Groups' }).waitFor({ state: 'detached' });
-  },
-);
+const membership = desktopTour('Group membership', built, 'NODE1', async (driver, check) => {
+  const { page } = driver;
+  await driver.start(TOOLS, 'Active Directory Users and Computers');
+  await driver.row('Administrator').dblclick();
+  await driver.tab('Member Of');
+  await page.getByRole('option', { name: 'Enterprise Admins' }).waitFor();
+  await check('member of');
+  await driver.press('Cancel');
+});
 
 /** Logs off, then logs on from the welcome screen with the keyboard. */
 const logon = desktopTour('Logging on', built, 'NODE1', async (driver, check) => {
@@ -93,23 +70,5 @@ const logon = desktopTour('Logging on', built, 'NODE1', async (driver, check) =>
   await page.getByRole('button', { name: 'Start', exact: true }).waitFor();
 });
 
-/** ForestPrep prompts for the first Exchange administrator account (E-35, E-39b). */
-const forest = desktopTour(
-  'Exchange administrator account',
-  sessionBeforeDomainJoin,
-  'NODE1',
-  async (driver, check) => {
-    const { page } = driver;
-    await driver.start('Exchange CD', 'Setup');
-    await driver.next('License Agreement');
-    await page.getByText('I agree').click();
-    await driver.next('Component Selection');
-    await page.getByRole('button', { name: 'Action for Microsoft Exchange' }).first().click();
-    await page.getByRole('option', { name: 'ForestPrep', exact: true }).click();
-    await driver.next('Administrator Account');
-    await check('setup, administrator account');
-  },
-);
-
 /** Tours of the logon, group membership and permission screens. */
-export const accountTours: readonly ScreenTour[] = [rights, delegation, logon, forest];
+export const accountTours: readonly ScreenTour[] = [rights, membership, logon];

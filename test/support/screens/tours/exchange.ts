@@ -20,26 +20,6 @@ const noNetwork = desktopTour(
   },
 );
 
-const components = desktopTour(
-  'Windows Components',
-  () => sessionBeforeCommand(({ type }) => type === 'installWindowsComponents'),
-  'NODE2',
-  async (driver, check) => {
-    const { page } = driver;
-    await driver.start('Control Panel', 'Add or Remove Programs');
-    const nntp = page.getByRole('checkbox', { name: 'NNTP Service' });
-    await nntp.waitFor();
-    await check('windows components');
-    await nntp.focus();
-    await page.keyboard.press('Space');
-    await page.getByRole('checkbox', { name: 'SMTP Service' }).focus();
-    await page.keyboard.press('Space');
-    await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: 'Configuring Components' }).waitFor();
-    await check('windows components, in progress');
-  },
-);
-
 const forestPrep = desktopTour(
   'ForestPrep',
   () => sessionBeforeCommand(({ type }) => type === 'createCluster'),
@@ -61,31 +41,5 @@ const forestPrep = desktopTour(
   },
 );
 
-const setup = desktopTour(
-  'Exchange Setup',
-  () => sessionBeforeCommand(({ type }) => type === 'installExchange'),
-  'NODE1',
-  async (driver, check) => {
-    await driver.start('Exchange CD', 'Setup');
-    await driver.page.getByRole('heading', { name: /Welcome to the Exchange/ }).waitFor();
-    await check('setup welcome');
-    await driver.next('License Agreement');
-    await check('setup license');
-    await driver.page.getByText('I agree').click();
-    await driver.next('Component Selection');
-    await check('setup components');
-    await driver.next('Prerequisites');
-    await driver.press('Next >');
-    await driver.page.getByRole('alertdialog').waitFor();
-    await driver.press('OK');
-    await check('setup summary');
-    await driver.next('Component Progress');
-    await check('setup progress');
-    await driver.fastForward();
-    await driver.page.getByRole('heading', { name: /Completing/ }).waitFor();
-    await check('setup completion');
-  },
-);
-
 /** Tours of Exchange Setup and its prerequisites. */
-export const exchangeTours: readonly ScreenTour[] = [noNetwork, components, forestPrep, setup];
+export const exchangeTours: readonly ScreenTour[] = [noNetwork, forestPrep];

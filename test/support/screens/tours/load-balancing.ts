@@ -1,6 +1,8 @@
+import { defaultPortRule } from '#domain/selectors';
 import type { Session } from '#session';
 import type { DesktopDriver } from '../desktop-driver.ts';
 import { frontEndSession } from '../session-fixtures.ts';
+import { submitInOrder } from '../wizard-sessions.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
 
 const open = async (driver: DesktopDriver) => {
@@ -8,38 +10,30 @@ const open = async (driver: DesktopDriver) => {
   await driver.page.getByRole('grid', { name: 'Hosts' }).waitFor();
 };
 
-/** Creates an NLB cluster, then opens the host and cluster properties. */
+const oneHostSession = (): Session =>
+  submitInOrder(frontEndSession(), [
+    {
+      type: 'createNlbCluster',
+      name: 'mail.corp.example',
+      address: '10.1.0.50',
+      mask: '255.255.0.0',
+      mode: 'unicast',
+      rules: [defaultPortRule],
+      node: 'WEB1',
+      adapter: 'nic1',
+      priority: 1,
+      initialState: 'started',
+    },
+  ]);
+
+/** Opens the host and cluster properties. */
 const balancing = desktopTour(
   'Network Load Balancing Manager',
-  (): Session => frontEndSession(),
+  oneHostSession,
   'WEB1',
   async (driver, check) => {
     const { page } = driver;
     await open(driver);
-    await driver.pick('Cluster');
-    await driver.pick('New...');
-    await check('nlb parameters');
-    await driver.fillAddress('IP address', '10.1.0.50');
-    await driver.fillAddress('Subnet mask', '255.255.0.0');
-    await driver.fill('Full Internet name', 'mail.corp.example');
-    await driver.next('Cluster IP Addresses');
-    await check('nlb addresses');
-    await driver.next('Port Rules');
-    await check('nlb port rules');
-    await driver.press('Add...');
-    await check('nlb port rule');
-    await driver.press('Cancel');
-    await driver.next('Connect');
-    await driver.fill('Host', 'WEB1');
-    await driver.press('Connect');
-    await page.getByText('Interfaces available for configuring a cluster').waitFor();
-    await page.getByText('10.1.0.51').waitFor();
-    await check('nlb connect');
-    await driver.next('Host Parameters');
-    await check('nlb host');
-    await driver.press('Finish');
-    await driver.row('WEB1').waitFor();
-    await driver.fastForward();
     await driver.row('WEB1').click();
     await driver.pick('Host');
     await driver.pick('Host Properties');

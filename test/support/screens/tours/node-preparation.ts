@@ -126,32 +126,9 @@ const bindings = desktopTour('Binding order', unclustered, 'NODE1', async (drive
   await driver.row('Team').waitFor();
 });
 
-const disks = desktopTour('Disk Management', unconfigured, 'NODE1', async (driver, check) => {
+const disks = desktopTour('Disk Management', unclustered, 'NODE1', async (driver, check) => {
   const { page } = driver;
   await driver.start(TOOLS, 'Disk Management');
-  await page.getByRole('heading', { name: /Welcome to the Initialize/ }).waitFor();
-  await driver.next('Select Disks to Initialize');
-  await check('initialize select');
-  await driver.next('Select Disks to Convert');
-  await check('initialize convert');
-  await driver.next('Completing');
-  await driver.press('Finish');
-  await page.getByRole('option', { name: /^Disk 1.*Unallocated/ }).click({ button: 'right' });
-  await page.getByRole('menu').waitFor();
-  await driver.pick('New Partition...');
-  for (const heading of [
-    'Select Partition Type',
-    'Specify Partition Size',
-    'Assign Drive',
-    'Format Partition',
-  ]) {
-    await driver.next(heading);
-    await check(`partition ${heading}`);
-  }
-  await driver.next('Completing');
-  await check('partition completing');
-  await driver.press('Finish');
-  await driver.fastForward();
   const volume = page.getByRole('option', { name: /^Disk 1.*Healthy/ });
   await volume.click({ button: 'right' });
   await driver.pick('Change Drive Letter and Paths...');

@@ -1,9 +1,4 @@
-import {
-  lostDatabaseSession,
-  restoredToRecoveryGroupSession,
-  runningRepairSession,
-  smallStore,
-} from '../recovery-sessions.ts';
+import { lostDatabaseSession, runningRepairSession, smallStore } from '../recovery-sessions.ts';
 import { SystemManagerDriver } from '../system-manager-driver.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
 
@@ -39,23 +34,6 @@ const creation = desktopTour(
   },
 );
 
-const merge = desktopTour(
-  'Recover Mailbox Data',
-  restoredToRecoveryGroupSession,
-  node,
-  async ({ page }, check) => {
-    const driver = new SystemManagerDriver(page);
-    await driver.open();
-    await driver.showMailboxes(driver.treeRow(store).last());
-    await driver.press('Recover Mailbox Data...');
-    await driver.next('Recover Mailbox Data');
-    await check('recover mailbox data, destination');
-    await driver.next('Task in Progress');
-    await check('recover mailbox data, progress');
-    await driver.press('Finish');
-  },
-);
-
 const endRepair = desktopTour('Ending a database tool', runningRepairSession, node, async (driver) => {
   const process = driver.row('eseutil.exe');
   await driver.start('All Programs', 'Accessories', 'Windows Task Manager');
@@ -65,4 +43,4 @@ const endRepair = desktopTour('Ending a database tool', runningRepairSession, no
   await process.waitFor({ state: 'detached' });
 });
 
-export const recoveryGroupTours: readonly ScreenTour[] = [creation, merge, endRepair];
+export const recoveryGroupTours: readonly ScreenTour[] = [creation, endRepair];

@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import type { Session } from '#session';
 import { mountServerScreen } from '../../server-screen/mount.ts';
 import { DesktopDriver } from '../desktop-driver.ts';
+import { SERVER_SCREEN } from '../screen-problems.ts';
 import { sharedGamePage } from '../shared-page.ts';
 
 /** The game's URL and the callback that checks each screen in a tour. */
@@ -16,9 +17,6 @@ export interface ScreenTour {
   readonly name: string;
   run(tour: TourContext): Promise<void>;
 }
-
-/** Selects the server screen and its menus, which are rendered outside the panel. */
-const SERVER_SCREEN = '.kvm-panel, .c-popover';
 
 /** Defines a tour that starts at a route such as `#/course`, or on the page that `start` opens. */
 export function pageTour(

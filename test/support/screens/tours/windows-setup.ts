@@ -2,34 +2,6 @@ import { minutes } from '#kernel';
 import { windowsSetupSession } from '../session-fixtures.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
 
-/** Steps through Windows Setup on a new server with the keyboard (L-1 to L-4). */
-const setup = desktopTour(
-  'Windows Setup',
-  () => windowsSetupSession(),
-  'NODE1',
-  async (driver, check) => {
-    const { page } = driver;
-    await page.getByRole('heading', { name: 'Installation CD' }).waitFor();
-    await check('windows setup, cd');
-    await page.getByRole('radio', { name: /Standard Edition/ }).focus();
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: 'Computer Name and Administrator Password' }).waitFor();
-    await driver.fill('Administrator password:', 'Adm1n-room');
-    await driver.fill('Confirm password:', 'Adm1n-rom');
-    await check('windows setup, passwords differ');
-    await driver.fill('Confirm password:', 'Adm1n-room');
-    await driver.next('Networking Settings');
-    await check('windows setup, workgroup');
-    await driver.next('Ready to Install');
-    await check('windows setup, ready');
-    await driver.press('Install');
-    await page.getByText('Formatting the system drive').waitFor();
-    await check('windows setup, text mode');
-  },
-);
-
 /** Shows the graphical phase of Windows Setup in progress. */
 const installing = desktopTour(
   'Windows Setup progress',
@@ -61,4 +33,4 @@ const servicing = desktopTour(
   },
 );
 
-export const windowsSetupTours: readonly ScreenTour[] = [setup, installing, servicing];
+export const windowsSetupTours: readonly ScreenTour[] = [installing, servicing];

@@ -6,7 +6,7 @@ import { windowsSetupTours } from './windows-setup.ts';
 
 const TOOLS = 'Administrative Tools';
 const unconfigured = () => sessionBeforeCommand(({ type }) => type === 'configureConnection');
-const networked = () => sessionBeforeCommand(({ type }) => type === 'createUser');
+const withServiceAccount = () => sessionBeforeCommand(({ type }) => type === 'createCluster');
 
 const desktop = desktopTour('Desktop', unconfigured, 'NODE1', async (driver, check) => {
   await check('desktop');
@@ -23,28 +23,13 @@ const desktop = desktopTour('Desktop', unconfigured, 'NODE1', async (driver, che
 
 const directory = desktopTour(
   'Active Directory Users and Computers',
-  networked,
+  withServiceAccount,
   'NODE1',
   async (driver, check) => {
     const { page } = driver;
     await driver.start(TOOLS, 'Active Directory Users and Computers');
     await page.getByRole('row', { name: 'Users', exact: true }).first().click();
     await check('users and computers');
-    await driver.pick('Action', 'New', 'User');
-    await check('new user names');
-    await driver.fill('First name:', 'Cluster');
-    await driver.fill('Last name:', 'Service');
-    await driver.fill('User logon name:', 'svc-cluster');
-    await driver.next(/Password/);
-    await check('new user password');
-    await driver.fill('Password:', 'Heart-8eat');
-    await driver.press('Next >');
-    await page.getByRole('alertdialog').waitFor();
-    await driver.press('OK');
-    await driver.fill('Confirm password:', 'Heart-8eat');
-    await driver.next(/Summary/);
-    await check('new user summary');
-    await driver.press('Finish');
     await driver.row('Cluster Service').dblclick();
     await check('user properties general');
     await driver.tab('Account');
