@@ -5,18 +5,20 @@ import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
-import { pageProblems } from '../support/browser.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { findSeedWithVariant } from '../support/cases.ts';
-import { chooseFrom } from '../support/play/controls.ts';
+import { chooseFrom, clockAt, skipAhead } from '../support/play/controls.ts';
 import { button } from '../support/play/ui-steps.ts';
 import { waitForCoach } from '../support/play/wait-for-coach.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { exportRun, importRun, openWithFakeClock } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 /** The test fails if a step takes this many instructions. */
 const MAX_INSTRUCTIONS = 40;
+/** How long a control blinks before "Show me" activates it. */
+const BLINK_MS = 700;
 
 const readInstruction = async (page: Page) => (await page.locator('.coach-what').textContent()) ?? '';
 
@@ -107,7 +109,7 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
     if (command.type === 'connectCable') session.submit(command);
   session.submit({ type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'normal' });
   session.advanceTo(minutes(30));
-  const page = await sharedGamePage();
+  const page = await openWithFakeClock(await workerBrowser(), inject('baseUrl'));
   await importRun(page, session);
   await chooseFrom(page, 'help', 'Guide me');
   const show = button(page.getByRole('region', { name: 'Coach' }), 'Show me');
@@ -117,7 +119,9 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
       async () => {
         if (await setup.getByRole('progressbar').first().isVisible()) return 'started';
         // The button disappears while the coach waits for the simulation.
-        await show.click({ timeout: 500 }).catch(() => {});
+        if (await show.isVisible()) await show.click({ timeout: 500 }).catch(() => {});
+        else if (await clockAt(page, 1).isVisible()) await skipAhead(page);
+        await page.clock.fastForward(BLINK_MS);
         return page.getByRole('region', { name: 'Coach' }).textContent();
       },
       { interval: 50, timeout: 90_000 },

@@ -12,6 +12,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { joinClass, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { createExhibitQuestion } from '../support/exhibit-question.ts';
+import { advanceClockUntil } from '../support/fake-clock.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -127,9 +128,11 @@ it('shows every kind of exhibit in a hosted exam, its review and the instructor 
 it('shows the text description if a picture cannot be drawn', async () => {
   writeExam([{ kind: 'console', node, console: 'cluster-administrator', open: [{ press: 'Missing' }] }]);
   const { pin } = await api.createExamSession({ examId: 'ours' });
-  const page = await joinClass(await newPage(browser), server, pin, 'Bert');
+  const page = await newPage(browser);
+  await page.clock.install();
+  await joinClass(page, server, pin, 'Bert');
   await page.getByRole('button', { name: 'Start exam' }).press('Enter');
-  await page.getByRole('alert').getByText('The exhibit could not be displayed.').waitFor();
+  await advanceClockUntil(page.getByRole('alert').getByText('The exhibit could not be displayed.'));
   await page.getByText('Description of console').waitFor();
   await page.getByRole('radio', { name: 'SMTP' }).check();
   await page.context().close();

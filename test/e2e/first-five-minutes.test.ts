@@ -7,6 +7,7 @@ import { followCoach } from '../support/play/follow-coach.ts';
 
 it('a new player gets from the title screen to a medal by keyboard', async () => {
   const page = await newPage(await workerBrowser(), { viewport: SMALL_LAPTOP });
+  await page.clock.install();
   await page.goto(inject('baseUrl'));
   const setup = LEARNER_SETUPS.keyboard;
   await activate(page.getByRole('link', { name: 'Start now' }), setup);

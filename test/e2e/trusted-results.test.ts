@@ -18,6 +18,7 @@ import {
 import { ServerProcess } from '../support/class/server-process.ts';
 import { solvedLab } from '../support/class/solution.ts';
 import { questionBank } from '../support/class/test-server.ts';
+import { advanceClockUntil } from '../support/fake-clock.ts';
 import { findFreePort } from '../support/free-port.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -68,7 +69,9 @@ async function finishedCandidate(pin: string): Promise<Page> {
       : { entries: [], now: 1, hash: '0'.repeat(16) },
   );
   await candidate.act(0, { act: 'finish' });
-  const page = await joinAs(pin, 'Carla');
+  const page = await newPage(browser);
+  await page.clock.install();
+  await joinClass(page, server, pin, 'Carla');
   await press(instructor, /^Admit/);
   return page;
 }
@@ -127,11 +130,11 @@ it('a new exam session withholds the review, waits for a decision on unverifiabl
     await confirm(instructor, 'Exclude lab');
     await expect.poll(() => instructor.getByRole('alert').count(), { timeout: 30_000 }).toBe(left);
   }
-  await carla.getByText('You passed with 1000 out of 1000 points.').waitFor();
+  await advanceClockUntil(carla.getByText('You passed with 1000 out of 1000 points.'));
   expect(await findScreenProblems(carla, 'withheld review')).toEqual([]);
   await press(instructor, 'Release review');
   await confirm(instructor, 'Release review');
-  await carla.getByText('the instructor excluded it from your score').first().waitFor();
+  await advanceClockUntil(carla.getByText('the instructor excluded it from your score'));
 
   // The code printed on the certificate verifies it.
   await carla.getByRole('link', { name: /certificate/i }).press('Enter');

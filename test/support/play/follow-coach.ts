@@ -1,10 +1,18 @@
 import type { Page } from 'playwright-core';
+import { waitForFrames } from '../browser.ts';
 import { checkMessages } from './message-problems.ts';
-import { waitForCoach } from './wait-for-coach.ts';
+
+/** The most time that the simulation advances in one frame. */
+const FRAME_MS = 250;
+
+/** Lets half a second pass, in which the coach updates and the simulation runs. */
+async function advanceClock(page: Page): Promise<void> {
+  for (let frame = 0; frame < 2; frame += 1) await page.clock.fastForward(FRAME_MS);
+}
 
 /**
  * Completes a level by pressing F9 to focus each coach target and activating it. Returns the coach's
- * instructions. Throws if a message covers its subject.
+ * instructions. Throws if a message covers its subject. Requires `page.clock.install()`.
  */
 export async function followCoach(page: Page): Promise<string> {
   const won = page.getByRole('heading', { level: 1, name: 'Level complete' });
@@ -14,7 +22,7 @@ export async function followCoach(page: Page): Promise<string> {
     if (await instruction.isVisible()) instructions.add((await instruction.textContent()) ?? '');
     await checkMessages(page);
     await followStep(page);
-    await waitForCoach(page);
+    await advanceClock(page);
   }
   return [...instructions].join('\n');
 }
@@ -23,7 +31,8 @@ async function followStep(page: Page): Promise<void> {
   const coach = page.getByRole('region', { name: 'Coach' });
   if (!(await coach.getByRole('button', { name: /Go there|Guide me/ }).isVisible())) return;
   await page.keyboard.press('F9');
-  await waitForCoach(page);
+  await waitForFrames(page);
+  await advanceClock(page);
   const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
   await page.keyboard.press(isList ? 'ArrowDown' : 'Enter');
 }
