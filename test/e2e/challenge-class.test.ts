@@ -23,6 +23,7 @@ import {
   TEST_DESIGN,
 } from '../support/designs/challenge-runs.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const fixture = setUpServerAndBrowser();
 
@@ -119,8 +120,7 @@ it('a trainee who practices after a challenge has closed is not promised its poi
 });
 
 it('the editor keeps a copy of a challenge valid, and offers no other condition', async () => {
-  const page = await newPage(fixture.browser);
-  await page.goto(`${fixture.server.url}/#/course`);
+  const page = await sharedGamePage('#/course');
   await page.getByLabel(app.own.create.label).selectOption(SMALL_CHALLENGE);
   await page.getByRole('button', { name: app.own.create.button, exact: true }).click();
   await page.getByText('This level is a design challenge.').waitFor();

@@ -130,8 +130,9 @@ it('paints the same picture after an animated failover as after a reload with re
   while (!(await readObjects(page)).includes('Group EVS1 on NODE2'))
     await page.getByRole('button', { name: /^Step/ }).click();
   const objects = await readObjects(page);
-  // The slide ends, and the run is saved.
-  await page.clock.runFor(2500);
+  // The slide has its own canvases. The run is saved within a second.
+await expect.poll(() => page.locator('.cluster-display canvas').count()).toBe(1);
+await page.clock.runFor(1000);
   await waitForPendingWrites(page);
   const animated = await readPixels(page);
   expect(pageProblems(page)).toEqual([]);

@@ -4,9 +4,10 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { expect, inject, test } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
-import { pageProblems, VIEWPORTS } from '../support/browser.ts';
+import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { playLevelZero } from '../support/play/level-zero.ts';
 import { revealLab } from '../support/screens/course-map.ts';
+import { blockRackScene } from '../support/screens/game-page.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const baseUrl = inject('baseUrl');
@@ -35,7 +36,10 @@ async function openCourse(): Promise<Page> {
 }
 
 test('imports, plays, exports and deletes a level that has the same ID as a built-in level', async () => {
-  const page = await openCourse();
+  const page = await newPage(await workerBrowser());
+  await blockRackScene(page);
+  await page.goto(`${baseUrl}#/course`);
+  await page.getByRole('heading', { name: 'Custom levels' }).waitFor();
   const title = '<b>Mine</b> & “yours”';
   await chooseZip(
     page,

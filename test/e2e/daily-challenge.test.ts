@@ -1,14 +1,15 @@
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { ms } from '#kernel';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 it('gives everyone the same daily challenge and includes its link in a shared result', async () => {
   const browser = await workerBrowser();
-  const page = await openGamePage(browser, inject('baseUrl'), '#/course');
+  const page = await sharedGamePage('#/course');
   await page.getByRole('link', { name: 'Start challenge' }).click();
   await page.waitForURL(/#\/brief\/\d\d-[a-z-]+\?seed=\d{8}$/);
   await page.getByText(/^Situation:/).waitFor();
@@ -27,7 +28,8 @@ it('gives everyone the same daily challenge and includes its link in a shared re
 
   const session = createSession({ level: getBuiltInLevel('26-another-colleague'), seed: 7 });
   runScript(session, session.level.reference, session.level.setup.deadlineMs);
-  const third = await openGamePage(browser, inject('baseUrl'), '#/course');
+  expect([page, other].flatMap(pageProblems)).toEqual([]);
+  const third = await sharedGamePage('#/course');
   await importRun(third, session);
   const findings = third.getByRole('region', { name: /^Root cause/ }).getByRole('listitem');
   await findings.first().waitFor();
@@ -40,8 +42,5 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   expect(await third.getByRole('textbox', { name: 'Share your result' }).inputValue()).toMatch(
     /Gold.*\n.*#\/brief\/26-another-colleague\?seed=7$/,
   );
-  for (const one of [page, other, third]) {
-    expect(pageProblems(one)).toEqual([]);
-    await one.context().close();
-  }
+  expect(pageProblems(third)).toEqual([]);
 });

@@ -11,7 +11,6 @@ import { clickMarker, createRepairDriver, dragBetween } from '../support/play/ra
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { button, completedObjective, selectSpeed, skipUntil } from '../support/play/ui-steps.ts';
 import { exportRun } from '../support/screens/game-page.ts';
-import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const MOUSE = { input: 'mouse', viewport: SMALL_LAPTOP } as const;
 
@@ -24,10 +23,7 @@ async function openLab(
   const level = getBuiltInLevel(id);
   let seed = 1;
   while (!variants.every((variant) => instantiateLevel(level, seed).drawn?.includes(variant))) seed += 1;
-  const route = `#/play/${id}?seed=${seed}`;
-  // Touch input and animations are settings of a page, so they need their own.
-  const isShared = setup.hasTouch === undefined && setup.reducedMotion === undefined;
-  const page = await (isShared ? sharedGamePage(route, setup.viewport) : openLearnerPage(setup, route));
+  const page = await openLearnerPage(setup, `#/play/${id}?seed=${seed}`);
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
   if (setup.input === 'keyboard') return createKeyboardDriver(page);
   const driver = createPointerDriver(page);

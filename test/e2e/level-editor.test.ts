@@ -1,20 +1,15 @@
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
-import { beforeAll, expect, inject, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { expect, inject, test } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { setSpeed } from '../support/play/controls.ts';
 import { CABLES } from '../support/play/level-one.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
-import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 const baseUrl = inject('baseUrl');
-let browser: Browser;
-
-beforeAll(async () => {
-  browser = await workerBrowser();
-});
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 
@@ -69,8 +64,7 @@ async function win(page: Page): Promise<void> {
 }
 
 test('a new level is created, validated, exported and completed in another browser', async () => {
-  const page = await newPage(browser);
-  await page.goto(`${baseUrl}#/course`);
+  const page = await sharedGamePage('#/course');
   await press(page, 'Create level');
   await page.getByRole('heading', { name: 'Level editor: 30-my-level' }).waitFor();
   await write(page, 'Title', 'The sleeping node');
@@ -112,9 +106,8 @@ test('a new level is created, validated, exported and completed in another brows
   await press(page, 'Undo');
   await page.getByText('Validation passed').waitFor({ state: 'detached' });
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 
-  const other = await newPage(browser);
+  const other = await newPage(await workerBrowser());
   await other.goto(`${baseUrl}#/course`);
   const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
   await other.locator('input[accept*=zip]').setInputFiles(file);

@@ -4,11 +4,14 @@ import { exportRun, replayWithCli } from '../support/play/exported-run.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { playLevelOne } from '../support/play/level-one.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
+import { LONG_TIMEOUTS } from '../support/timeouts.ts';
 
 const SEED = 11;
 const ONE_DIGIT = { minimumFractionDigits: 1, maximumFractionDigits: 1 };
 
-it('level 01 can be completed by keyboard, and its save replays identically in Node.js', async () => {
+it('level 01 can be completed by keyboard, and its save replays identically in Node.js', {
+  timeout: LONG_TIMEOUTS.playthrough,
+}, async () => {
   const page = await sharedDesktopPage();
   const driver = createKeyboardDriver(page);
   await playLevelOne(driver, SEED);

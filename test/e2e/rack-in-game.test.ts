@@ -5,19 +5,21 @@ import { launchWithoutGpu, newPage, pageProblems, workerBrowser } from '../suppo
 import { PRETEND_GPU_SCRIPT } from '../support/lose-context.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
-import { exportRun, importRun, openGamePage, waitForAutosave } from '../support/screens/game-page.ts';
+import { exportRun, importRun, waitForAutosave } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 /** A busy machine can take a long time to render a frame. */
 const SLOW_POLL = { timeout: 30_000 } as const;
 
+const ROUTE = '#/play/01-first-cluster?seed=7';
 const PLAYABLE = () => performance.getEntriesByName('room-playable').length > 0;
 const CABLES = (count: number): string => `${count} cables are connected.`;
 
 async function openGame(browser: Browser, { hasGpu = false } = {}): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
   if (hasGpu) await page.addInitScript(PRETEND_GPU_SCRIPT);
-  await page.goto(`${inject('baseUrl')}#/play/01-first-cluster?seed=7`);
+  await page.goto(`${inject('baseUrl')}${ROUTE}`);
   return page;
 }
 
@@ -50,7 +52,7 @@ async function plug(page: Page, from: string, to: string): Promise<void> {
 /** Tests the canvas in the built game with the real engine. */
 describe('the rack room in the game', () => {
   it('can be rotated, zoomed and labeled by keyboard', async () => {
-    const page = await openGame(await workerBrowser());
+    const page = await sharedGamePage(ROUTE);
     await page.waitForFunction(PLAYABLE);
     const press = async (name: string): Promise<void> => {
       await tool(page, name).focus();
@@ -84,11 +86,10 @@ describe('the rack room in the game', () => {
     await press('Rear view');
     await expect.poll(isPortHidden, SLOW_POLL).toBe(false);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('replaces a system disk from the front and turns off a server whose power button is held', async () => {
-    const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+    const page = await sharedGamePage();
     const session = recoverySessionBeforeCommand('replaceSystemDisk');
     await importRun(page, session);
     await page.waitForFunction(PLAYABLE);
@@ -115,7 +116,6 @@ describe('the rack room in the game', () => {
     await tool(page, 'Open wiring list').click();
     await page.getByText('NODE2 Server off').waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('falls back to the wiring list until a lost WebGL context is restored', async () => {
@@ -143,7 +143,6 @@ describe('the rack room in the game', () => {
     await plug(page, 'NODE2/nic1', 'LAN-SW1/3');
     await page.getByText(CABLES(5)).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('matches the device pixel ratio after a page zoom and still accepts cables', async () => {
@@ -165,13 +164,12 @@ describe('the rack room in the game', () => {
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 
 describe('a browser without WebGL', () => {
   it('draws the racks and accepts cables', async () => {
-    const page = await openGame(await workerBrowser());
+    const page = await sharedGamePage(ROUTE);
     await page.waitForFunction(PLAYABLE);
     expect(await page.evaluate("document.createElement('canvas').getContext('webgl')")).toBeNull();
     await chooseFrom(page, 'view', 'Port names');
@@ -179,6 +177,5 @@ describe('a browser without WebGL', () => {
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });

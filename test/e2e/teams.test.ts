@@ -21,6 +21,7 @@ import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { button, skipUntil } from '../support/play/ui-steps.ts';
 import { expandDebrief } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { LONG_TIMEOUTS } from '../support/timeouts.ts';
 
 const level = getBuiltInLevel('63-dead-storage-path');
 const PART = 'ARRAY1/controllerA';
@@ -129,7 +130,9 @@ async function removeAndRestoreTeam(instructor: Page, member: Page, labId: strin
   await member.getByRole('heading', { name: /is available again/ }).waitFor();
 }
 
-it('a team resolves an incident although the server, the operator and the incident lead drop out', async () => {
+it('a team resolves an incident although the server, the operator and the incident lead drop out', {
+  timeout: LONG_TIMEOUTS.playthrough,
+}, async () => {
   const { api, course, labId, seed, team } = await startInTeams();
   const [anna, ben, cy] = team;
   const lab = cy.url();

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { isPerformanceTask } from '#exam';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { newPage, workerBrowser } from '../support/browser.ts';
+import { closePages, keepOpen, newPage, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import {
@@ -33,14 +33,17 @@ beforeAll(async () => {
   await server.start();
   api = new InstructorClient(server.url);
   await api.signIn(server.password);
-});
-
-beforeEach(async () => {
   browser = await workerBrowser();
   instructor = await signInAsInstructor(browser, server);
+  keepOpen(instructor);
+});
+beforeEach(async () => {
+  await closePages(browser);
+  await instructor.goto(`${server.url}/#/trainer`);
 });
 
 afterAll(async () => {
+  await instructor.context().close();
   await server.kill();
   rmSync(folder, { recursive: true, force: true });
 });

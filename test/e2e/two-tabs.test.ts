@@ -14,6 +14,12 @@ const unplug = async (page: Page, port: string) => {
   await page.getByRole('button', { name: `Unplug ${port}`, exact: true }).click();
 };
 
+async function takeOver(page: Page, from: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Continue here' }).click();
+  await inRoom(page);
+  await otherTabNotice(from).waitFor();
+}
+
 /**
  * A LAN origin is not a secure context, so it has no Web Locks or `crypto.subtle`. The name maps to loopback.
  */
@@ -92,30 +98,24 @@ describe.each([
     );
   });
 
-  it('transfer the run to the tab in which the player chooses to continue', async () => {
+  it('transfer the run to the tab that the player chooses, but only after it has been saved', async () => {
     await importRun(one, halfWay());
     const other = await openTab(`#/play/${DEFAULT_LEVEL_ID}`);
-    await other.getByRole('button', { name: 'Continue here' }).click();
-    await inRoom(other);
-    await otherTabNotice(one).waitFor();
-    await one.getByRole('button', { name: 'Continue here' }).click();
-    await inRoom(one);
-    await otherTabNotice(other).waitFor();
+    await takeOver(other, one);
+    await takeOver(one, other);
     // Opening the course map releases the run.
     await one.evaluate('location.hash = "#/course"');
     await inRoom(other);
     expect((await exportRun(other)).log).toHaveLength(halfWay().log().length);
-  });
 
-  it('leave a run in the tab that cannot save it, until storage recovers', async () => {
-    await importRun(one, halfWay());
+    await one.goBack();
+    await takeOver(one, other);
     await one.evaluate(`{
       window.workingPut = IDBObjectStore.prototype.put;
       IDBObjectStore.prototype.put = () => { throw new DOMException('Simulated', 'QuotaExceededError'); };
     }`);
     await openWiringList(one);
     await unplug(one, 'NODE1 · NIC1');
-    const other = await openTab(`#/play/${DEFAULT_LEVEL_ID}`);
     await other.getByRole('button', { name: 'Continue here' }).click();
     await other.getByText('The other tab has not released this run').waitFor();
     await one.evaluate('void (IDBObjectStore.prototype.put = window.workingPut)');

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { inject, onTestFinished } from 'vitest';
 import { newPage, type PageOptions, VIEWPORTS, workerBrowser } from '../browser.ts';
+import { sharedGamePage } from '../screens/shared-page.ts';
 
 /** A learner's computer and the way that they operate it. */
 export interface LearnerSetup extends PageOptions {
@@ -17,8 +18,11 @@ export const LEARNER_SETUPS = {
   german: { input: 'mouse', locale: 'de-DE', viewport: VIEWPORTS.small },
 } as const satisfies Record<string, LearnerSetup>;
 
-/** Opens a route with an empty profile. The page is closed when the test ends. */
+/** Opens a route with an empty profile.  */
 export async function openLearnerPage(setup: LearnerSetup, hash = '#/'): Promise<Page> {
+  // Only the viewport of an open page can change. A keyboard user must start at the top of a new page.
+  const { input, viewport, ...fixedOptions } = setup;
+  if (input === 'mouse' && Object.keys(fixedOptions).length === 0) return sharedGamePage(hash, viewport);
   const page = await newPage(await workerBrowser(), setup);
   onTestFinished(() => page.context().close());
   await page.goto(`${inject('baseUrl')}${hash}`);

@@ -13,7 +13,7 @@ export async function runAtPrompt(
     .getByRole('button', { name: 'Command Prompt', exact: true })
     .filter({ visible: true })
     .first()
-    .dblclick();
+    .press('Enter');
   const prompt: Locator = page.getByLabel(new RegExp(`^Command line on ${node}`)).filter({ visible: true });
   const output = page.getByRole('log', { name: 'Command output' }).filter({ visible: true });
   for (const [line, expectedOutput] of lines) {

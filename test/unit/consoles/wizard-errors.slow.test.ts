@@ -8,6 +8,7 @@ import {
 } from '#domain';
 import { defaultPortRule } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
+import { ms, seconds } from '#kernel';
 import type { Session } from '#session';
 import {
   initialAddNodesFields,
@@ -205,7 +206,7 @@ it('Cluster Application', () => {
   expectError('access', { address: '10.1.0.30' }, ADDRESS_TAKEN);
   expectError('access', { address: '10.9.0.31' }, WRONG_SUBNET);
   expectError('advanced', { name: { ...fields.name, resource: 'Cluster Name' } }, TAKEN);
-  expectError('advanced', { name: { ...fields.name, resource: ' ' } }, EMPTY);
+  expectError('advanced', { ip: { ...fields.ip, resource: ' ' } }, EMPTY);
 
   const resource = (change: Partial<NewResourceFields>): { application: NewResourceFields } => ({
     application: { ...fields.application, resource: 'SA', resourceType: ATTENDANT, ...change },
@@ -330,12 +331,13 @@ it('Exchange Setup when only one node still has Exchange (E-71)', () => {
   const expectError = openSetup(session, 'NODE1');
   expectError('components', {}, 'Exchange is already installed on this computer.');
   expectError('checks', { action: 'remove' }, 'NODE1 hosts the virtual server EVS1');
-  submitInOrder(
-    session,
-    ['EVS1', 'EVS2', 'EVS3'].map((group) => ({ type: 'moveGroup', group, to: 'NODE4' })),
-  );
+  // The level's fault would turn NODE1 off after a longer wait.
+  const wait = () => session.advanceTo(ms(session.frame().world.now + seconds(30)));
+  for (const group of ['EVS1', 'EVS2', 'EVS3']) session.submit({ type: 'moveGroup', group, to: 'NODE4' });
+  wait();
   expectError('checks', { action: 'remove' }, 'NODE1 is the last node with Exchange');
   expectError('checks', { action: 'remove' }, 'Remove the virtual server EVS1 first');
-  submitInOrder(session, [{ type: 'stopClusterService', node: 'NODE1' }]);
+  session.submit({ type: 'stopClusterService', node: 'NODE1' });
+  wait();
   expectError('checks', { action: 'remove' }, 'the Cluster service is not running on this computer');
 });

@@ -161,6 +161,10 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(rejectionOn(before, fields)).toBeNull();
   });
 
+  it('requires a name for the Network Name resource', () => {
+    expect(rejectionOn('advanced', { name: { ...initialFields.name, resource: ' ' } })).toBe('name.empty');
+  });
+
   it("retains each group's settings when the selected group changes", () => {
     const typed = {
       ...initialFields,
