@@ -27,7 +27,7 @@ describe('the Cluster Application wizard', () => {
     const wizard = window.getByRole('dialog', { name: 'Cluster Application Wizard' });
     const open = async (object: string) => {
       await driver.command(window, tree, object, ['Configure Application']);
-      await wizard.waitFor();
+      await wizard.getByRole('heading', { name: /Welcome/ }).waitFor();
       await clickNext(driver, wizard);
     };
     return { page, hands: driver, window, tree, wizard, open };
@@ -41,8 +41,8 @@ describe('the Cluster Application wizard', () => {
     await enterApplication(driver, wizard);
     for (let back = 0; back < 7; back += 1) await driver.press(button(wizard, '< Back'));
     expect(await field(wizard, 'Name').inputValue()).toBe('PRINT');
-    for (let forth = 0; forth < 9; forth += 1) await clickNext(driver, wizard);
-    await wizard.getByRole('heading', { name: /Completing/ }).waitFor();
+    for (let forth = 0; forth < 7; forth += 1) await clickNext(driver, wizard);
+    for (const heading of ['Registry Replication', /Completing/]) await goToNextPage(driver, wizard, heading);
     await checkScreen(driver, 'application completing');
     await driver.press(button(wizard, 'Finish'));
     await answerMessageBox(driver, window, 'OK');
@@ -52,8 +52,9 @@ describe('the Cluster Application wizard', () => {
   });
 
   it('offers existing groups and virtual servers, and changes nothing when canceled', async () => {
-    const { page, hands: driver, wizard, open } = await begin(createPointerDriver);
-    await open('MAILCLUS');
+    const { page, hands: driver, window, wizard, open } = await begin(createPointerDriver);
+    await driver.menu(window.getByRole('menuitem', { name: 'File' }), ['Configure Application']);
+    await clickNext(driver, wizard);
     await checkGroupChoice(driver, wizard);
     await page.keyboard.press('Escape');
     await wizard.waitFor({ state: 'hidden' });

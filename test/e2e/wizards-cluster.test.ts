@@ -295,7 +295,7 @@ async function addNodes(driver: UiDriver): Promise<void> {
   const wizard = window.getByRole('dialog', { name: 'Add Nodes Wizard' });
   const computer = wizard.getByRole('combobox', { name: 'Computer name' });
   const open = async () => {
-    await driver.command(window, tree, 'NEWCLUS', ['New', 'Node']);
+    await driver.menu(window.getByRole('menuitem', { name: 'File' }), ['New', 'Node']);
     await goToNextPage(driver, wizard, 'Select Computers');
   };
   await open();

@@ -99,6 +99,7 @@ async function delegateWithoutRole(driver: UiDriver): Promise<void> {
   const window = await openConsole(driver, 'NODE2', path);
   const wizard = window.getByRole('dialog', { name: 'Exchange Administration Delegation Wizard' });
   await driver.menu(window.getByRole('menuitem', { name: 'Action' }), ['Delegate Exchange Control...']);
+  await wizard.getByRole('heading', { name: /Welcome to the Exchange Administration/ }).waitFor();
   await goToNextPage(driver, wizard, 'Users or Groups');
   await wizard.getByRole('listbox', { name: 'Users and groups:' }).getByRole('option').first().click();
   await driver.press(button(wizard, 'Remove'));

@@ -100,8 +100,7 @@ async function openConnection(driver: UiDriver, window: Locator): Promise<void> 
 
 async function newGroup({ driver, window, tree }: AdminWindow): Promise<void> {
   const wizard = window.getByRole('dialog', { name: 'New Group' });
-  const open = () => driver.command(window, tree, 'Groups', ['New', 'Group']);
-  await open();
+  await driver.command(window, tree, 'Groups', ['New', 'Group']);
   const name = field(wizard, 'Name');
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
   await checkScreen(driver, 'new group');
@@ -110,7 +109,7 @@ async function newGroup({ driver, window, tree }: AdminWindow): Promise<void> {
   await goToNextPage(driver, wizard, 'Preferred Owners');
   await checkScreen(driver, 'new group owners');
   await cancelWizard(driver, wizard);
-  await open();
+  await driver.menu(window.getByRole('menuitem', { name: 'File' }), ['New', 'Group']);
   expect(await name.inputValue()).toBe('');
   await driver.fill(name, 'Shares');
   await driver.fill(field(wizard, 'Description'), 'File shares');

@@ -84,6 +84,7 @@ describe('the Windows and Setup wizards', () => {
 /** The Initialize and Convert Disk Wizard opens automatically and can be canceled. */
 async function initializeDisks(driver: UiDriver, window: Locator): Promise<void> {
   const wizard = window.getByRole('dialog', { name: 'Initialize and Convert Disk Wizard' });
+  await wizard.getByRole('heading', { name: /Welcome to the Initialize/ }).waitFor();
   await goToNextPage(driver, wizard, 'Select Disks to Initialize');
   await checkScreen(driver, 'initialize select');
   const box = (number: number) => wizard.getByRole('checkbox', { name: new RegExp(`^Disk ${number} `) });
