@@ -131,8 +131,8 @@ it('paints the same picture after an animated failover as after a reload with re
     await page.getByRole('button', { name: /^Step/ }).click();
   const objects = await readObjects(page);
   // The slide has its own canvases. The run is saved within a second.
-await expect.poll(() => page.locator('.cluster-display canvas').count()).toBe(1);
-await page.clock.runFor(1000);
+  await expect.poll(() => page.locator('.cluster-display canvas').count()).toBe(1);
+  await page.clock.runFor(1000);
   await waitForPendingWrites(page);
   const animated = await readPixels(page);
   expect(pageProblems(page)).toEqual([]);
