@@ -62,6 +62,9 @@ function configure(command: Command, output: Output): void {
   for (const subcommand of command.commands) configure(subcommand, output);
 }
 
+/** A value can also begin with two hyphens, as one public key in 4,096 does. */
+const LONG_OPTION = /^--[a-z-]*(?:=|$)/;
+
 /**
  * Rejects what Commander would silently accept: a repeated option, `--data --no-open` and `--port 80 class`.
  */
@@ -71,7 +74,7 @@ function checkOptions(command: Command): void {
     const name = `--${option.name()}`;
     command.on(`option:${option.name()}`, (value?: string | null) => {
       if (given.has(name)) command.error(`error: option '${name}' cannot be specified more than once`);
-      if (value?.startsWith('--')) command.error(`error: option '${option.flags}' argument missing`);
+      if (LONG_OPTION.test(value ?? '')) command.error(`error: option '${option.flags}' argument missing`);
       given.add(name);
     });
   }
