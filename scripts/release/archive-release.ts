@@ -1,75 +1,40 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { build } from 'vite';
-import { archiveFileNames } from '../../src/released/archive-format.ts';
+// Usage: npm run archive COMMIT
+// Archives a release's engine, levels and questions, and records the data that it stores as test fixtures.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { releases } from '../../src/released/releases.ts';
-import { runInCheckout, withCommit } from './check-out.ts';
-import { sha256, writeArchiveFile, writeReleaseContent } from './write-archive.ts';
+import { getFixtureArchivePath, writeFixtureArchive } from '../../test/released/fixture-archive.ts';
+import { archiveEngineAndContent } from './archive-engine.ts';
+import { resolveCommit, runInCheckout, runRecorders, withCommit } from './check-out.ts';
 
-/** Implements `ArchivedEngine` with the release's own sources. */
-const ENGINE_ENTRY = `
-import { createSession, openSave, runScript } from '#session';
-import { medalMargins as margins } from './src/domain/run/medal.ts';
-import { continueSession } from './src/session/create-session.ts';
+const RELEASES_FILE = 'src/released/releases.generated.json';
+const HASHES_FILE = 'test/released/archive-hashes.generated.json';
 
-function medalCriteria(level, seed) {
-  const session = createSession({ level, seed });
-  runScript(session, session.level.reference, level.setup.deadlineMs + 1);
-  return { margins, floorUserMs: session.report().floorUserMs };
+const writeJson = (file: string, value: unknown) =>
+  writeFileSync(file, `${JSON.stringify(value, null, 2)}\n`);
+
+/** The release is registered last, so that the command can be repeated after a failure. */
+async function archiveRelease(commit: string, checkout: string): Promise<void> {
+  const version = runInCheckout(
+    checkout,
+    "console.log(String((await import('#domain')).simVersion));",
+  ).trim();
+  if (existsSync(getFixtureArchivePath(version)))
+    console.log(`Keeping the fixtures of rules version ${version}.`);
+  else {
+    console.log(`Recording the fixtures of rules version ${version}. This takes several minutes.`);
+    writeFixtureArchive(version, runRecorders(commit, checkout));
+  }
+  console.log('Archiving the engine, levels and questions.');
+  const hashes = await archiveEngineAndContent(commit, checkout);
+  writeJson(HASHES_FILE, { ...JSON.parse(readFileSync(HASHES_FILE, 'utf8')), [commit]: hashes });
+  writeJson(RELEASES_FILE, [{ commit, simVersion: Number(version) }, ...releases]);
+  console.log(`Archived ${commit}. Run "npx vitest run test/released", and commit the changes.`);
 }
 
-export const engine = { createSession, continueSession, openSave, medalCriteria };
-`;
-
-const PRINT_CONTENT = `
-import * as compiler from './src/courseware/level-json.ts';
-import { listBuiltInLevelIds } from './src/courseware/load-level.ts';
-import { readCompiledQuestions } from './src/courseware/questions/read-question-bank.ts';
-const levels = listBuiltInLevelIds().map(compiler.loadLevelOrThrow).map(compiler.toPlayableLevel);
-const { bank, retired } = readCompiledQuestions();
-console.log(JSON.stringify({ levels: [...levels, ...compiler.compileTaskLevels()], questions: bank, retired }));
-`;
-
-async function bundleEngine(folder: string): Promise<string> {
-  const entry = join(folder, 'archived-engine.js');
-  writeFileSync(entry, ENGINE_ENTRY);
-  const bundles = await build({
-    root: folder,
-    configFile: false,
-    logLevel: 'warn',
-    publicDir: false,
-    build: {
-      lib: { entry, formats: ['es'] },
-      write: false,
-      target: 'es2023',
-      rolldownOptions: { output: { minify: true } },
-    },
-  });
-  const [bundle] = [bundles].flat();
-  const chunk = bundle !== undefined && 'output' in bundle ? bundle.output[0] : undefined;
-  if (chunk?.type !== 'chunk') throw new Error('The build produced no module');
-  return chunk.code;
-}
-
-async function archiveRelease(commit: string, folder: string): Promise<void> {
-  const header = `// @generated from commit ${commit} by scripts/release/archive-release.ts. Do not edit.`;
-  const earlier = releases.filter((release) => release.commit !== commit);
-  const { levels, ...questions } = JSON.parse(runInCheckout(folder, PRINT_CONTENT));
-  const engine = `${header}\n${await bundleEngine(folder)}\n`;
-  await writeReleaseContent(commit, levels, questions, earlier);
-  writeArchiveFile(archiveFileNames.engine(commit), engine);
-  console.log(
-    'Add the release to src/released/releases.ts, and these hashes to test/released/archive.test.ts:',
-    {
-      engine: sha256(engine),
-      levels: sha256(JSON.stringify(levels)),
-      questions: sha256(JSON.stringify(questions)),
-    },
-  );
-}
-
-const [commit] = process.argv.slice(2);
-if (commit === undefined) {
-  console.error('Usage: npx tsx scripts/release/archive-release.ts COMMIT');
+const commit = resolveCommit(process.argv[2] ?? '');
+if (commit === null) {
+  console.error('Specify the commit or tag of the release: npm run archive COMMIT');
   process.exitCode = 2;
-} else await withCommit(commit, (folder) => archiveRelease(commit, folder));
+} else if (releases.some((release) => release.commit === commit))
+  console.log(`${commit} is already archived.`);
+else await withCommit(commit, (checkout) => archiveRelease(commit, checkout));

@@ -1,12 +1,20 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+
+const RECORDERS = ['center', 'saves', 'scorm', 'interfaces'];
 
 /** The recorders, and the test utilities that describe their fixtures. */
 const RECORDER_FILES = ['scripts/release/recorders', 'test/released/fixture-types.ts'];
 
 const git = (...args: readonly string[]) => execFileSync('git', args, { maxBuffer: 1 << 30 });
+
+/** Returns the eight digits that identify a release, or null if the name is not a commit or tag. */
+export function resolveCommit(name: string): string | null {
+  const { status, stdout } = spawnSync('git', ['rev-parse', '--verify', `${name}^{commit}`]);
+  return status === 0 ? stdout.toString().slice(0, 8) : null;
+}
 
 /** Extracts a commit to a temporary folder that shares this checkout's `node_modules`, and calls `work`. */
 export async function withCommit<T>(commit: string, work: (folder: string) => T | Promise<T>): Promise<T> {
@@ -32,23 +40,23 @@ export function runInCheckout(folder: string, program: string): string {
 }
 
 /**
- * Runs a module of `recorders` against the code of a commit, and lets it write to the `output` folder. It runs
- * as a test, because it uses the commit's test utilities and the virtual modules that Vitest provides.
+ * Runs the recorders in an extracted commit, and returns the folder with their files. They run as tests,
+ * because they use the commit's test utilities and the virtual modules that Vitest provides.
  */
-export function runRecorder(commit: string, recorder: 'center' | 'scorm', output: string): Promise<void> {
-  mkdirSync(output, { recursive: true });
-  return withCommit(commit, (folder) => {
-    for (const file of RECORDER_FILES) cpSync(file, join(folder, file), { recursive: true });
-    linkMovedFiles(commit, folder);
+export function runRecorders(commit: string, folder: string): string {
+  const output = join(folder, 'recorded');
+  for (const file of RECORDER_FILES) cpSync(file, join(folder, file), { recursive: true });
+  linkMovedFiles(commit, folder);
+  for (const recorder of RECORDERS)
     writeFileSync(
-      join(folder, 'test/record.test.ts'),
+      join(folder, `test/record-${recorder}.test.ts`),
       `import { it } from 'vitest';
       import { record } from '../scripts/release/recorders/${recorder}.ts';
-      it('records', { timeout: 3_600_000 }, () => record(${JSON.stringify(resolve(output))}));`,
+      it('records', { timeout: 3_600_000 }, () => record(${JSON.stringify(output)}));`,
     );
-    const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/record.test.ts'];
-    execFileSync(process.execPath, args, { cwd: folder, stdio: 'inherit' });
-  });
+  const args = ['node_modules/vitest/vitest.mjs', 'run', '--isolate', 'test/record-'];
+  execFileSync(process.execPath, args, { cwd: folder, stdio: 'inherit' });
+  return output;
 }
 
 /** Makes the source files that have moved since a commit available under the paths that the recorders import. */
@@ -60,12 +68,4 @@ function linkMovedFiles(commit: string, folder: string): void {
     mkdirSync(dirname(link), { recursive: true });
     symlinkSync(join(folder, from), link);
   }
-}
-
-/** Returns the commit and the fixture folder from the command line, or exits with a usage message. */
-export function readArguments(script: string): readonly [commit: string, folder: string] {
-  const [commit, folder] = process.argv.slice(2);
-  if (commit !== undefined && folder !== undefined) return [commit, folder];
-  console.error(`Usage: npx tsx scripts/release/${script}.ts COMMIT FOLDER`);
-  return process.exit(2);
 }

@@ -4,7 +4,7 @@ import { join, relative, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const IGNORED = new Set(['.git', '.cache', 'node_modules', 'dist', 'program', 'test-results']);
-const BINARY = /\.(png|jpg|webp|woff2?|mp3|ogg|wav|ico|gz|bin)$/;
+const BINARY = /\.(png|jpg|webp|woff2?|mp3|ogg|wav|ico|br|bin)$/;
 /** This file is excluded from searches because it contains the search patterns. */
 const SELF = 'test/arch/repository.test.ts';
 

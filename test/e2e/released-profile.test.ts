@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
+import { readFixture } from '../released/fixtures.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { revealLab } from '../support/screens/course-map.ts';
 import {
@@ -12,8 +12,7 @@ import {
 } from '../support/screens/game-page.ts';
 
 /** Reads a fixture from the first release: its browser storage or an exported progress file. */
-const read = (name: string): string =>
-  readFileSync(new URL(`../released/9/${name}.json`, import.meta.url), 'utf8');
+const read = (name: string): string => readFixture(`9/${name}.json`).toString();
 
 const GOLD_LEVEL_ID = '20-glass-doors';
 

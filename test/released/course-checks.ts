@@ -70,7 +70,9 @@ export function checkCourseResults(upgrade: Upgrade): void {
   it('keeps the class list, gradebooks, homework deadlines, course review and plan', async () => {
     for (const [path, response] of Object.entries(responses))
       expect(await upgrade.server.instructor.request('GET', path), path).toMatchObject(
-        path.endsWith('/review') ? withTeamMembers(response as CourseReview, gradebook) : response,
+        path.endsWith('/review') && upgrade.release === '13'
+          ? withTeamMembers(response as CourseReview, gradebook)
+          : response,
       );
   });
 

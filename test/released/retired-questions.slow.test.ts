@@ -16,6 +16,7 @@ import { readCustomExamContent, selectBankForExam } from '../../src/courseware/q
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { findSuccessors } from '../../src/courseware/questions/successors.ts';
+import { releases } from '../../src/released/releases.ts';
 import { createDataFolder, runSim } from '../support/questions.ts';
 import { readReleasedBank } from './released-bank.ts';
 
@@ -44,7 +45,7 @@ it('every released question is active or retired, and each retired one has an ac
   expect(successors['293-scanner-uploads-scattered']).toBe('293-uploads-must-reach-one-host');
 });
 
-it.each(['265d97c9', '802e4b09', '2261d448'])(
+it.each(releases.slice(0, -1).map(({ commit }) => commit))(
   'every question of %s keeps its options, key and exhibit',
   async (commit) => {
     const { items } = await readReleasedBank(commit);

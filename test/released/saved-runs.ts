@@ -1,20 +1,19 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { loadBuiltInLevelOrTask } from '#courseware';
 import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
 import { FIRST_RECORDED_RULES_VERSION, runScript, type Session } from '#session';
 import { sample } from '../support/sample.ts';
-import { FIXTURES, hasFixture, readFixture, readJsonFixture, releasedVersions } from './fixtures.ts';
+import { hasFixture, matchFixtureNames, readFixture, readJsonFixture, releasedVersions } from './fixtures.ts';
 
 /** Every save is opened, but only every nth one is played to its end. */
 const SAVE_INTERVAL = 10;
 
-/** The released rules versions whose logs a class server or an LMS may have stored. */
-export const recordedVersions = releasedVersions.filter(
-  (version) => Number(version) >= FIRST_RECORDED_RULES_VERSION,
-);
+/** Whether a class server or an LMS may have stored logs of a rules version. */
+export const isRecordedVersion = (version: string): boolean =>
+  Number(version) >= FIRST_RECORDED_RULES_VERSION;
+
+export const recordedVersions = releasedVersions.filter(isRecordedVersion);
 
 /** The next rules version, which forces every save to migrate. */
 export const nextRules: RulesMigrationPlan = {
@@ -35,7 +34,7 @@ export async function openSaveOrThrow(json: unknown, rules?: RulesMigrationPlan)
 }
 
 export const listSavedLevelIds = (release: string): readonly string[] =>
-  readdirSync(join(FIXTURES, release)).flatMap((name) => /^(.*)\.middle\.json/.exec(name)?.[1] ?? []);
+  matchFixtureNames(release, /^(.*)\.middle\.json$/);
 
 /** The offset differs between releases, so that their samples cover different levels. */
 export const listSampledLevelIds = (release: string): readonly string[] =>

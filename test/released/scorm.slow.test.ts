@@ -1,136 +1,36 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterEach, describe, expect, it, vi } from 'vitest';
-import { type GradableRunReport, gradeExam } from '#exam';
-import { ms } from '#kernel';
-import { openAnySave } from '#released';
-import { fullLog, getExamReport, runScript, type Session } from '#session';
+import { afterEach, describe, expect, it } from 'vitest';
 import { lmsStatusStore } from '../../src/app/lms/lms-status.ts';
-import type { KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
-import { hasGradedRunInProgress, type RunRecord } from '../../src/app/platform/store/runs.ts';
-import { parseExamRecord } from '../../src/app/study/exam/exam-record.ts';
-import { loadLevelOrTask } from '../../src/app/study/exam/load-level-or-task.ts';
-import { loadBankForRunningExam } from '../../src/app/study/exam/question-bank.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
-import { MoodleActivity } from '../support/lms/moodle-activity.ts';
-import type { ScormFixture, ScormRunFixture } from './fixture-types.ts';
-import { FIXTURES, latestVersion, readJsonFixture } from './fixtures.ts';
-import { recordedVersions } from './saved-runs.ts';
+import { earlierVersions, latestVersion } from './fixtures.ts';
+import { isRecordedVersion } from './saved-runs.ts';
+import { checkScormData, loadScormFixture, restoreGlobals, resumeScormRun } from './scorm-checks.ts';
 
 /** The rules version of release 8a3d0fce, which shared one browser store among all attempts. */
 const SHARED_STORE_RELEASE = '10';
 
-afterEach(() => {
-  vi.restoreAllMocks();
-  vi.unstubAllGlobals();
-});
+afterEach(restoreGlobals);
 
-function load(release: string, name: string) {
-  const fixture = readJsonFixture<ScormFixture>(`${release}/scorm/${name}.json`);
-  const activity = Object.assign(new MoodleActivity(fixture.version), { stored: fixture.stored });
-  // The replacement package is built with the current grading policy.
-  const open = (computer = new MockBrowser()) =>
-    computer.open(activity, { ...fixture.content, grading: 2 }, { mode: 'normal' });
-  const openOnOriginalComputer = async () => {
-    const computer = new MockBrowser();
-    for (const [key, value] of Object.entries(fixture.browser ?? {}))
-      await computer.storage.write(key, value);
-    return open(computer);
-  };
-  return { ...fixture, activity, open, openOnOriginalComputer };
-}
-
-function play(session: Session, steps: ScormRunFixture['remaining']): void {
-  for (const { at, command } of steps) {
-    session.advanceTo(ms(at));
-    session.submit(command);
-  }
-}
-
-async function resume(store: KeyValueStore, key: string): Promise<Session> {
-  expect(lmsStatusStore.get()).toMatchObject({ isForeign: false, isLong: false });
-  const { save, levelId } = (await store.read(key)) as RunRecord;
-  const level = await loadLevelOrTask(levelId);
-  const opened = await openAnySave(save, () => level);
-  return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
-}
-
-describe.each(recordedVersions)('SCORM data from rules version %s', (release) => {
-  const names = readdirSync(join(FIXTURES, release, 'scorm')).map((name) => name.replace(/\..*/, ''));
-  const isUnfinished = (name: string) =>
-    Object.values(load(release, name).runs).some(({ outcome }) => outcome === 'running');
-
-  it.each(names)(
-    '%s keeps its grade and results after this release rewrites the suspend data',
-    async (name) => {
-      const { open, activity, result, runs, exam, content } = load(release, name);
-      await (await open()).write('settings', { language: 'de' });
-      const store = await open();
-      expect(activity.result).toEqual(result);
-      expect(await store.read(`exam:${content.exam}`)).toEqual(exam?.record);
-      for (const [key, { at, commands, outcome, final }] of Object.entries(runs)) {
-        const session = await resume(store, key);
-        const { now, goal } = session.frame().world;
-        expect([now, fullLog(session).length, goal.outcome]).toEqual([at, commands, outcome]);
-        if (outcome !== 'running') expect(session.report()).toMatchObject(final);
-      }
-    },
-  );
-
-  it.each(names.filter(isUnfinished))(
-    '%s can be resumed, transferred to another computer and completed with its original medal',
-    async (name) => {
-      const { open, openOnOriginalComputer, runs } = load(release, name);
-      for (const [key, { outcome, remaining, final }] of Object.entries(runs)) {
-        if (outcome !== 'running') continue;
-        const store = await openOnOriginalComputer();
-        const session = await resume(store, key);
-        if (key.startsWith('run:')) expect(await hasGradedRunInProgress(store, session.level.id)).toBe(true);
-        play(session, remaining);
-        await store.update(key, (run) => ({
-          ...(run as RunRecord),
-          save: { ...session.save(), takenBack: 2 },
-        }));
-        const moved = await resume(await open(), key);
-        expect([moved.hash(), moved.takenBack()]).toEqual([session.hash(), 2]);
-        runScript(moved, [], moved.level.setup.deadlineMs + 1);
-        expect(moved.report().medal).toBe(final.medal);
-      }
-    },
-  );
-
-  it('an unfinished exam is graded with its original answer keys', async () => {
-    const { open, content, runs, exam } = load(release, 'exam-running');
-    const store = await open();
-    const running =
-      parseExamRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
-    const reports = new Map<string, GradableRunReport>();
-    for (const [key, { remaining }] of Object.entries(runs)) {
-      const lab = await resume(store, key);
-      play(lab, remaining);
-      runScript(lab, [], lab.level.setup.deadlineMs + 1);
-      reports.set(lab.level.id, getExamReport(lab));
-    }
-    expect(reports.size).toBeGreaterThan(0);
-    const bank = await loadBankForRunningExam(running);
-    const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
-    expect(gradeExam(rules, running.sitting, bank, reports).points).toBe(exam?.points);
-  });
-});
+describe.each(earlierVersions.filter(isRecordedVersion))('SCORM data from rules version %s', checkScormData);
 
 it('a package keeps the runs of levels that it does not include, and does not report them as lost', async () => {
-  const { activity, content, open } = load(latestVersion, 'course');
+  const { activity, content, open } = loadScormFixture(latestVersion, 'course');
   const [level = '', ...others] = content.levels;
   const store = await new MockBrowser().open(activity, { levels: [level], exam: null, grading: 2 });
   await store.write('settings', { language: 'de' });
   expect(lmsStatusStore.get().isForeign).toBe(false);
   expect((await store.keys()).filter((key) => key.startsWith('run:'))).toEqual([`run:${level}`]);
   const complete = await open();
-  for (const id of others) expect((await resume(complete, `run:${id}`)).level.id).toBe(id);
+  for (const id of others) expect((await resumeScormRun(complete, `run:${id}`)).level.id).toBe(id);
 });
 
 it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved', async (name) => {
-  const { openOnOriginalComputer, browser = {}, stored, activity, result } = load(SHARED_STORE_RELEASE, name);
+  const {
+    openOnOriginalComputer,
+    browser = {},
+    stored,
+    activity,
+    result,
+  } = loadScormFixture(SHARED_STORE_RELEASE, name);
   // Simulate an LMS that received only the first commit.
   stored['cmi.suspend_data'] = stored['cmi.suspend_data']?.split('.')[0] ?? '';
   stored['cmi.core.score.raw'] = '0';
@@ -147,7 +47,7 @@ it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved'
 it.each(['', 'other'])(
   'browser data from an earlier release does not set the score of an attempt with suspend data %j',
   async (data) => {
-    const { openOnOriginalComputer, activity } = load(SHARED_STORE_RELEASE, 'exam-passed');
+    const { openOnOriginalComputer, activity } = loadScormFixture(SHARED_STORE_RELEASE, 'exam-passed');
     activity.stored = { 'cmi.suspend_data': data };
     await (await openOnOriginalComputer()).write('settings', {});
     expect(activity.result).toEqual({ score: undefined, status: 'incomplete' });

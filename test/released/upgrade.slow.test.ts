@@ -3,24 +3,21 @@ import { simVersion } from '#domain';
 import { type SaveFile, type Session, saveToRecordedRun } from '#session';
 import { loadArchivedEngine } from '../../src/released/load-archive.ts';
 import { withOriginalMedalCriteria } from '../../src/released/open-any-save.ts';
-import { compiledProgram } from '../support/class/compiled-program.ts';
 import { play } from '../support/class/solution.ts';
 import { isFullSweep } from '../support/sample.ts';
-import { checkCenterResults, checkUnfinishedCenterWork, type Upgrade } from './center-checks.ts';
-import { checkCourseResults, checkUnfinishedCoursework } from './course-checks.ts';
 import type { ServerFixture } from './fixture-types.ts';
-import { hasFixture, latestVersion, listVersionsWith, readJsonFixture } from './fixtures.ts';
+import { latestVersion, readJsonFixture } from './fixtures.ts';
 import { type Clients, NextRelease, runScormTestsInNextRelease } from './next-release/next-release.ts';
 import * as resumeRuns from './resume-runs.ts';
 import { listSampledLevelIds, openSaveOrThrow, recordedVersions } from './saved-runs.ts';
-import { UpgradedServer } from './upgraded-server.ts';
+import { checkServerUpgrade } from './server-checks.ts';
 
 const clients: Clients = resumeRuns;
 let next: NextRelease;
 beforeAll(() => {
   next = new NextRelease();
   return next.buildProgram();
-}, 600_000);
+});
 afterAll(() => next.remove());
 
 describe('the simulated release', () => {
@@ -67,48 +64,10 @@ describe('the simulated release', () => {
   });
 
   it('resumes and grades SCORM attempts despite its new rules, levels and answer keys', async () => {
-    const filter = isFullSweep() ? [] : ['--testNamePattern', `rules version ${latestVersion}`];
+    const filter = isFullSweep() ? [] : ['latest-scorm'];
     expect(await runScormTestsInNextRelease(...filter)).toMatch(/Tests +[1-9]\d* passed/);
   });
 });
 
-const UPGRADES = [
-  ...listVersionsWith('classes.db').map(
-    (release) => ({ release, source: 'database', target: 'next' }) as const,
-  ),
-  ...listVersionsWith('center.backup').map(
-    (release) => ({ release, source: 'backup', target: 'current' }) as const,
-  ),
-  { release: latestVersion, source: 'database', target: 'current' } as const,
-];
-
-describe.each(UPGRADES)('the $source of rules version $release in the $target release', (options) => {
-  const { release, source, target } = options;
-  const hasCourses = hasFixture(`${release}/courses.json`);
-  let server: UpgradedServer;
-  const upgrade: Upgrade = {
-    release,
-    center: readJsonFixture(`${release}/center.json`),
-    simVersion: target === 'next' ? simVersion + 1 : simVersion,
-    get server() {
-      return server;
-    },
-    call: (name, ...args) =>
-      target === 'next' ? next.call(name, ...args) : Reflect.apply(clients[name], undefined, args),
-  };
-
-  beforeAll(async () => {
-    const program = target === 'next' ? next.program : await compiledProgram();
-    server = await UpgradedServer.start({ ...options, program, hasLms: hasCourses });
-  });
-  afterAll(() => server?.stop());
-
-  // The results come first, because the other checks change them.
-  if (hasCourses) checkCourseResults(upgrade);
-  checkCenterResults(upgrade);
-  if (source === 'backup' && !isFullSweep()) return;
-  if (hasCourses) checkUnfinishedCoursework(upgrade);
-  // CI completes the classes and exams of the oldest and the latest release.
-  if (isFullSweep() || [recordedVersions[0], latestVersion].includes(release))
-    checkUnfinishedCenterWork(upgrade);
-});
+describe(`the database of rules version ${latestVersion} in the simulated release`, () =>
+  checkServerUpgrade(latestVersion, 'database', () => next));

@@ -1,14 +1,15 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findFreePort } from '../support/free-port.ts';
+import { TEST_TIMEOUT_MS } from '../support/timeouts.ts';
 import { LMS_PORT, type ServerFixture } from './fixture-types.ts';
-import { FIXTURES, readFixture, readJsonFixture } from './fixtures.ts';
+import { readFixture, readJsonFixture } from './fixtures.ts';
 
 export interface UpgradeOptions {
   /** The rules version of the release that recorded the data. */
@@ -16,7 +17,7 @@ export interface UpgradeOptions {
   readonly source: 'database' | 'backup';
   /** The path of the program that opens the data. */
   readonly program: string;
-  /** Registers the mock LMS. Only one test file can do so, because its port is fixed. */
+  /** Registers the mock LMS. Its port is fixed, so the start waits while another test file uses it. */
   readonly hasLms?: boolean;
 }
 
@@ -45,14 +46,14 @@ export class UpgradedServer {
     const { data, lms } = server;
     if (source === 'database') writeFileSync(join(data, 'classes.db'), readFixture(`${release}/classes.db`));
     else {
-      const args = ['class', 'restore', join(FIXTURES, release, 'center.backup'), '--data', data];
+      const backup = join(data, 'center.backup');
+      writeFileSync(backup, readFixture(`${release}/center.backup`));
+      const args = ['class', 'restore', backup, '--data', data];
       expect(await runClusterRoomCli(args, { line() {}, error: expect.fail })).toBe(0);
     }
-    if (hasLms) {
-      writeFileSync(join(data, 'lti.json'), JSON.stringify(lms.settings()));
-      await lms.open();
-    }
+    if (hasLms) writeFileSync(join(data, 'lti.json'), JSON.stringify(lms.settings()));
     await server.process.start();
+    if (hasLms) await vi.waitFor(() => lms.open(), { timeout: TEST_TIMEOUT_MS });
     // A generated password is not case-sensitive.
     await server.instructor.signIn(password.toUpperCase());
     return server;

@@ -5,6 +5,7 @@ import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
 import { createSession, playYear, scriptedOperator } from '#session';
 import { getBuiltInLevel } from '../../../test/levels/support.ts';
 import { play, solutionOf, splitSolution } from '../../../test/support/class/solution.ts';
+import { chooseFrom, setSpeed, skipAhead, skipButton } from '../../../test/support/play/controls.ts';
 import {
   blockRackScene,
   importRun,
@@ -38,10 +39,11 @@ export class BrowserRecorder {
     await blockRackScene(this.page);
     await this.importSolution('28-the-red-light', true);
     await this.importSolution('04-first-virtual-server', false);
+    await this.reportProblem();
     await this.submitDesign();
     await this.importYear(LAW_FIRM, YEAR_MS - DAY_MS);
     // Only a year that ends in this browser counts toward its progress.
-    await this.click('Skip to the next event');
+    await skipAhead(this.page);
     await this.page.getByRole('heading', { name: 'Target met' }).waitFor();
     await this.importYear('59-design-inherited-cluster', QUARTER_MS / 2);
     await this.createSandboxLab();
@@ -73,7 +75,12 @@ export class BrowserRecorder {
     const session = playYear(startYear(4, {}, challengeId), scriptedOperator, untilMs);
     await this.open('#/');
     await importText(this.page, JSON.stringify(session.save()));
-    await this.button('Skip to the next event').waitFor();
+    await skipButton(this.page).waitFor();
+  }
+
+  private async reportProblem(): Promise<void> {
+    await chooseFrom(this.page, 'game', 'Report a problem');
+    await this.download('Save report', 'problem-report');
   }
 
   private async submitDesign(): Promise<void> {
@@ -120,13 +127,13 @@ export class BrowserRecorder {
     await this.page.getByLabel('Your name').fill('Browser');
     await this.page.keyboard.press('Enter');
     await this.playForAWhile();
-    await this.page.getByRole('radio', { name: 'Pause' }).click();
+    await setSpeed(this.page, 'Pause');
   }
 
   /** Closes the briefing and lets time pass. */
   private async playForAWhile(): Promise<void> {
     await this.page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-    await this.page.getByRole('radio', { name: /^10/ }).click();
+    await setSpeed(this.page, '10×');
     await settle();
   }
 

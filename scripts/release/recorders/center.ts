@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import Sqlite from 'libsql';
 import { LMS_PORT, type ServerFixture } from '../../../test/released/fixture-types.ts';
 import { launchBrowser, newPage } from '../../../test/support/browser.ts';
@@ -20,6 +19,10 @@ const HOUR_MS = 3_600_000;
 
 const runNode = (...args: readonly string[]) => execFileSync(process.execPath, args, { stdio: 'inherit' });
 
+/**
+ * Records what a release stores in a training center: the class database with its classes, exams, courses and
+ * LTI links, a backup, a course archive, exam evidence, a problem report and a browser profile.
+ */
 export async function record(folder: string): Promise<void> {
   runNode('--import', 'tsx', 'scripts/build.ts');
   const server = new ServerProcess(await findFreePort(), ['--data', DATA]);
@@ -37,8 +40,7 @@ export async function record(folder: string): Promise<void> {
   }
   const [database, backup] = [join(DATA, 'classes.db'), join(folder, 'center.backup')];
   new Sqlite(database).exec('pragma wal_checkpoint(truncate)');
-  writeFileSync(join(folder, 'classes.db.gz'), gzipSync(readFileSync(database)));
-  rmSync(backup, { force: true });
+  copyFileSync(database, join(folder, 'classes.db'));
   runNode(await compiledProgram(), 'class', 'backup', backup, '--data', DATA);
 }
 

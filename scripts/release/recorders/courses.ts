@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Adjustment, type ClassRecord, DAY_MS } from '#classroom';
+import type { Adjustment, ClassRecord } from '#classroom';
+import { DAY_MS } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { toYearLevelId } from '#session';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
@@ -70,6 +71,7 @@ export async function recordCourses(
 ): Promise<void> {
   const { server, instructor, folder } = recording;
   const work = await recordCoursework(recording, course);
+  await recordErasure(recording, course);
   const lti = await recordLtiCourse(server.url, lms);
   await settle();
   const { classes } = await instructor.request<{ classes: ClassRecord[] }>('GET', 'trainer/classes');
@@ -142,6 +144,12 @@ async function recordCoursework(recording: Recording, course: CourseClient) {
   while (!(await isVerified())) await settle();
   const yearResults = (await instructor.desks(ids[YEAR] ?? '')).map(({ row }) => row);
   return { lab, quizToken, challenge, team, year, yearResults };
+}
+
+/** An erased trainee leaves only an anonymous entry in the course's history. */
+async function recordErasure({ server, instructor }: Recording, { record }: CourseClient): Promise<void> {
+  const { trainee } = await (await CourseTrainee.join(server.url, record.pin, 'Erased')).progress();
+  await instructor.request('DELETE', `trainer/classes/${record.id}/trainees/${trainee.id}`);
 }
 
 /** Each trainee chooses a different option of a prediction. */

@@ -1,8 +1,7 @@
-/* The recorders run inside a checkout of a release (see `runRecorder`), so they can use only what it provides. */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+/* The recorders run inside a checkout of a release (see `runRecorders`), so they can use only what it provides. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gzipSync } from 'node:zlib';
 import type { InstructorClient } from '../../../test/support/class/instructor-client.ts';
 import type { ServerProcess } from '../../../test/support/class/server-process.ts';
 
@@ -14,7 +13,9 @@ export interface Recording {
 }
 
 export function writeJsonFixture(folder: string, name: string, value: unknown): void {
-  writeFileSync(join(folder, `${name}.json.gz`), gzipSync(JSON.stringify(value)));
+  const file = join(folder, `${name}.json`);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, JSON.stringify(value));
 }
 
 /** Gives autosaves, desk connections and the verifier time to finish. */

@@ -55,6 +55,7 @@ const ATTEMPTS: Readonly<Record<string, Attempt>> = {
   'exam-passed': { version: '1.2', exam: 'clusters-in-brief', isFinished: true },
 };
 
+/** Records what a release's SCORM packages store in the LMS and in the browser. */
 export async function record(folder: string): Promise<void> {
   for (const [name, attempt] of Object.entries(ATTEMPTS)) {
     const { version } = attempt;
@@ -72,7 +73,7 @@ export async function record(folder: string): Promise<void> {
     const browser: Record<string, unknown> = {};
     for (const key of await computer.storage.keys()) browser[key] = await computer.storage.read(key);
     const { stored, result } = activity;
-    writeJsonFixture(folder, name, {
+    writeJsonFixture(folder, `scorm/${name}`, {
       version,
       content,
       stored,

@@ -3,17 +3,24 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runSimCli } from '../../../src/cli/run.ts';
 
-/** Runs `sim evidence`, and returns its exit code followed by its output. */
-export async function runEvidenceCommand(evidence: unknown, key?: string): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'cluster-room-evidence-'));
-  const file = join(folder, 'exam.json');
+/** Runs a `sim` command on a JSON file, and returns its exit code and output. */
+export async function runSimOnFile(command: string, content: unknown, ...flags: readonly string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'cluster-room-sim-'));
+  const file = join(folder, 'input.json');
   const lines: string[] = [];
   const print = (line: string) => lines.push(line);
-  writeFileSync(file, JSON.stringify(evidence));
-  const code = await runSimCli(['evidence', file, ...(key === undefined ? [] : [`--key=${key}`])], {
-    line: print,
-    error: print,
-  });
+  writeFileSync(file, typeof content === 'string' ? content : JSON.stringify(content));
+  const code = await runSimCli([command, file, ...flags], { line: print, error: print });
   rmSync(folder, { recursive: true });
-  return `${code} ${lines.join('\n')}`;
+  return { code, text: lines.join('\n') };
+}
+
+/** Runs `sim evidence`, and returns its exit code followed by its output. */
+export async function runEvidenceCommand(evidence: unknown, key?: string): Promise<string> {
+  const { code, text } = await runSimOnFile(
+    'evidence',
+    evidence,
+    ...(key === undefined ? [] : [`--key=${key}`]),
+  );
+  return `${code} ${text}`;
 }

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import {
   createLocalJWKSet,
@@ -126,8 +127,8 @@ export class LtiPlatform {
     };
   }
 
-  open(): Promise<void> {
-    return new Promise((done) => this.server.listen(this.port, '127.0.0.1', done));
+  async open(): Promise<void> {
+    await once(this.server.listen(this.port, '127.0.0.1'), 'listening');
   }
 
   async close(): Promise<void> {

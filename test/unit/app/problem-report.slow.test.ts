@@ -1,6 +1,3 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlannedLab } from '#classroom';
 import { initI18n } from '#i18n';
@@ -15,10 +12,10 @@ import { storeSeatToken } from '../../../src/app/platform/store/stored-seat.ts';
 import { createProblemReport } from '../../../src/app/shell/problem/create-report.ts';
 import type { Problem } from '../../../src/app/shell/problem/problem-store.ts';
 import { redact, toSecretPattern } from '../../../src/app/shell/problem/redact.ts';
-import { runSimCli } from '../../../src/cli/run.ts';
 import { EngineError } from '../../../src/session/engine-error.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { runSimOnFile } from '../../support/class/evidence-command.ts';
 import { submitInRole, TeamClient } from '../../support/class/team-client.ts';
 import { startTestServer, type TestServer } from '../../support/class/test-server.ts';
 import { openBrowser, stubBrowser } from '../../support/stub-browser.ts';
@@ -29,7 +26,6 @@ const NAMES = ['Zoë Quintero', 'Ravi Okonkwo'];
 const PAUSE = { type: 'pauseNode', node: 'NODE2' } as const;
 const UNPLUG = { type: 'disconnectCable', port: 'NODE2/psu1' } as const;
 const BROWSER = 'Mozilla/5.0 Firefox/140.0';
-const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 
 // The router reads `location` when it is imported.
 const loadModules = async () => ({
@@ -60,7 +56,6 @@ afterEach(() => app.closeGame(services));
 afterAll(async () => {
   await server.close();
   vi.unstubAllGlobals();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 async function open(request: AnyRequest): Promise<Session> {
@@ -74,14 +69,7 @@ const openSession = (mode: ModeId, session: Session) =>
 const startCase = () => createSession({ level: getBuiltInLevel(CASE), seed: 1 });
 const report = (problem: Problem = {}) => createProblemReport(services, 'play', problem);
 
-async function replay(file: unknown, ...flags: string[]) {
-  const path = join(folder, 'report.json');
-  writeFileSync(path, typeof file === 'string' ? file : JSON.stringify(file));
-  const lines: string[] = [];
-  const print = (text: string) => void lines.push(text);
-  const code = await runSimCli(['replay', path, ...flags], { line: print, error: print });
-  return { code, text: lines.join('\n') };
-}
+const replay = (file: unknown, ...flags: string[]) => runSimOnFile('replay', file, ...flags);
 
 /** Starts a lab for both trainees, and stores the first one's seat in the browser. */
 async function joinLab(settings: Partial<PlannedLab>) {

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -19,6 +19,7 @@ import { runSimCli } from '../../../src/cli/run.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { readFixture } from '../../released/fixtures.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'evidence-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -106,10 +107,7 @@ it('replays a lab with the variant that its seed selects', async () => {
 });
 
 it("grades a lab from an earlier release under that release's rules", async () => {
-  const save = readFileSync(
-    new URL('../../released/9/04-first-virtual-server.end.json', import.meta.url),
-    'utf8',
-  );
+  const save = readFixture('9/04-first-virtual-server.end.json').toString();
   const opened = await openAnySave(save, () => null);
   const session = opened.ok ? opened.value : expect.fail();
   const releasedLab = { id: session.level.id, seed: session.seed };

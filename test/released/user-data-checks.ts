@@ -1,0 +1,177 @@
+import { strFromU8, unzipSync } from 'fflate';
+import { describe, expect, it } from 'vitest';
+import { parseYaml } from '#authoring';
+import { readPlan } from '#classroom';
+import type { ExamEvidence } from '#exam';
+import { replayRun } from '#released';
+import { createSession, type SaveFile, saveToRecordedRun } from '#session';
+import { listSubmittedDesigns } from '../../src/app/challenge/results/submitted-designs.ts';
+import { loadCustomLevel } from '../../src/app/game/custom-levels/load-custom-level.ts';
+import { readStoredScores } from '../../src/app/game/design-scores/stored-design-scores.ts';
+import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';
+import { parseAnswerHistory } from '../../src/app/platform/progress/answer-history.ts';
+import { importStudyData } from '../../src/app/platform/progress/import-study-data.ts';
+import { parseProgressFile } from '../../src/app/platform/progress/parse-progress-file.ts';
+import { parseProgress } from '../../src/app/platform/progress/progress.ts';
+import { type ProgressFile, readStudyData } from '../../src/app/platform/progress/progress-file.ts';
+import { parseReviewSchedule } from '../../src/app/platform/progress/review-schedule.ts';
+import { parseCustomLevelIndex } from '../../src/app/platform/store/custom-level-index.ts';
+import { createInMemoryStore, type KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
+import { parseRun, type RunRecord } from '../../src/app/platform/store/runs.ts';
+import { readSandboxOrigin } from '../../src/app/platform/store/sandbox-origin.ts';
+import { readSeat } from '../../src/app/platform/store/stored-seat.ts';
+import { parseExamRecord } from '../../src/app/study/exam/exam-record.ts';
+import { hashQuestionBank, loadBankForRunningExam } from '../../src/app/study/exam/question-bank.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import { runEvidenceCommand, runSimOnFile } from '../support/class/evidence-command.ts';
+import { play, solutionOf } from '../support/class/solution.ts';
+import { expectSaveToOpen } from './expect-save.ts';
+import type { ServerFixture } from './fixture-types.ts';
+import { listVersionsWith, readFixture, readJsonFixture } from './fixtures.ts';
+import { readReleasedBank } from './released-bank.ts';
+import { isRecordedVersion } from './saved-runs.ts';
+
+const readCenter = (release: string) => readJsonFixture<ServerFixture>(`${release}/center.json`);
+
+async function storeWith(key: string, value: unknown): Promise<KeyValueStore> {
+  const store = createInMemoryStore();
+  await store.write(key, value);
+  return store;
+}
+
+async function expectRunToOpen(value: unknown) {
+  const run = value as RunRecord;
+  expect(run).toMatchObject(parseRun(run, run.levelId) ?? expect.fail());
+  await expectSaveToOpen(run.save);
+}
+
+/** Checks every record that these releases stored in a browser. */
+export function checkBrowserProfiles(versions: readonly string[]): void {
+  describe.each(versions.filter(isRecordedVersion))('a browser profile from rules version %s', (release) => {
+    const profile = readJsonFixture<Record<string, object>>(`${release}/browser.json`);
+    /** The check for each kind of record, by the first part of its key. */
+    const checks: Record<string, (value: object, key: string) => unknown> = {
+      run: expectRunToOpen,
+      'exam-room': expectRunToOpen,
+      async exam(value) {
+        const record = parseExamRecord(value);
+        expect(record).toMatchObject(value);
+        if (record.running === null) return;
+        // Release 8a3d0fce did not store the digest of its bank.
+        const { bank = hashQuestionBank(await readReleasedBank('8a3d0fce')) } = record.running;
+        expect(hashQuestionBank(await loadBankForRunningExam(record.running))).toBe(bank);
+      },
+      evidence: async (value) => expect(await runEvidenceCommand(value)).toMatch(/^0 /),
+      practice: (value) => expect(parseReviewSchedule(value)).toMatchObject(value),
+      study: (value) => expect(parseAnswerHistory(value)).toMatchObject(value),
+      progress: (value) => expect(parseProgress(value)).toMatchObject(value),
+      'own-levels': (value) => expect(parseCustomLevelIndex(value)).toEqual(value),
+      async level(value, key) {
+        const level = await loadCustomLevel(await storeWith(key, value), key.slice('level:'.length));
+        const solved = play(createSession({ level, seed: 1 }), solutionOf(level, 1));
+        expect(solved.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+      },
+      async 'submitted-design'(value, key) {
+        const store = await storeWith(key, value);
+        const offers = listBuiltInLevelIds().map((id) =>
+          listSubmittedDesigns(store, { id, hash: 'current' }),
+        );
+        expect((await Promise.all(offers)).flat()).toEqual([value]);
+      },
+      // The scores are a cache that only the build that computed them uses.
+      async 'design-scores'(value, key) {
+        const [[design = ''] = []] = (value as { entries: string[][] }).entries;
+        expect(await readStoredScores(await storeWith(key, value), design)).toBeUndefined();
+      },
+      'sandbox-origin': async (value, key) =>
+        expect(await readSandboxOrigin(await storeWith(key, value))).toBe(value),
+      trainer: (_, key) => expect(key).toBe(INSTRUCTOR_TOKEN_KEY),
+      async seat(value, key) {
+        const seat = await readSeat(await storeWith(key, value), readCenter(release).class.pin);
+        expect(seat).toMatchObject(value);
+        await expectRunToOpen(seat?.run);
+      },
+    };
+
+    it.each(Object.entries(profile))('opens %s', async (key, value) => {
+      const check = checks[key.split(':')[0] ?? ''] ?? expect.fail();
+      await check(value, key);
+    });
+  });
+}
+
+/** Checks the files that users exported from these releases. */
+export function checkExportedFiles(versions: readonly string[]): void {
+  it.each(versions.filter(isRecordedVersion))(
+    'a progress file from rules version %s keeps all of its data',
+    async (release) => {
+      const file = readJsonFixture<ProgressFile>(`${release}/progress.json`);
+      const parsed = parseProgressFile(file) ?? expect.fail();
+      expect(parsed).toMatchObject(file);
+      for (const run of parsed.runs) await expectRunToOpen(run);
+      const store = createInMemoryStore();
+      await importStudyData(store, parsed.study);
+      expect(await readStudyData(store)).toMatchObject(file.study ?? {});
+    },
+  );
+
+  it.each(versions.filter(isRecordedVersion))(
+    'an offline class run from rules version %s can be completed',
+    async (release) => {
+      const session = await expectSaveToOpen(readJsonFixture(`${release}/offline-save.json`));
+      play(session, readCenter(release).remaining.class);
+      const replayed = await replayRun(session.level, session.seed, saveToRecordedRun(session.save()));
+      expect(replayed.ok && replayed.value.report()).toMatchObject({ outcome: 'won' });
+    },
+  );
+
+  it.each(listVersionsWith('problem-report.json', versions))(
+    'a problem report from rules version %s replays',
+    async (release) => {
+      const report = readJsonFixture<{ product: string; run: { save: SaveFile } }>(
+        `${release}/problem-report.json`,
+      );
+      const session = await expectSaveToOpen(report.run.save);
+      const { text } = await runSimOnFile('replay', report, '--json');
+      expect(JSON.parse(text)).toMatchObject({ hash: session.hash(), problem: { product: report.product } });
+    },
+  );
+
+  describe.each(versions.filter(isRecordedVersion))('evidence from rules version %s', (release) => {
+    it.each(['signed', 'unsigned', 'continued'])('is valid if it is %s', async (name) => {
+      const key = name === 'signed' ? readCenter(release).signingKey : undefined;
+      expect(await runEvidenceCommand(readJsonFixture(`${release}/evidence-${name}.json`), key)).toMatch(
+        /^0 /,
+      );
+    });
+  });
+
+  describe.each(listVersionsWith('course-archive.zip', versions))(
+    'a course archive from rules version %s',
+    (release) => {
+      // The upgrade tests load the records into a server.
+      const {
+        'plan.yaml': plan,
+        'results.xlsx': workbook,
+        'records.json': _,
+        ...work
+      } = unzipSync(readFixture(`${release}/course-archive.zip`));
+
+      it('has a plan that can be imported', () => {
+        const file = parseYaml(strFromU8(plan ?? expect.fail()), 'plan.yaml', 'mixed');
+        expect(readPlan(file, 'en')).toMatchObject({ ok: true, value: file.value });
+      });
+
+      it('has a workbook that names the trainees', () => {
+        const parts = Object.values(unzipSync(workbook ?? expect.fail())).map((part) => strFromU8(part));
+        expect(parts.join()).toMatch(/Anna.*Jörg/s);
+      });
+
+      it.each(Object.entries(work))('opens %s', async (_path, content) => {
+        const file = JSON.parse(strFromU8(content)) as SaveFile | ExamEvidence;
+        if (file.format === 'cluster-room-save') await expectSaveToOpen(file);
+        else expect(await runEvidenceCommand(file, readCenter(release).signingKey)).toMatch(/^0 /);
+      });
+    },
+  );
+}
