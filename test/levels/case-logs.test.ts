@@ -12,7 +12,7 @@ function startVariant(levelId: string, variant: string) {
   return createSession({ level, seed }).frame().world;
 }
 
-describe('the logs at the start of a case', { timeout: 60_000 }, () => {
+describe('the logs at the start of a case', () => {
   it.each([
     ['28-the-red-light', 'password', 'NODE2', 7038, 1326],
     ['28-the-red-light', 'service-right', 'NODE2', 7038, 1385],

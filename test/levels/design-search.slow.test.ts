@@ -93,5 +93,5 @@ describe.each(challenges)('challenge $id', (level) => {
       if (searched === SEARCHED_DESIGNS) break;
     }
     expect(searched).toBe(SEARCHED_DESIGNS);
-  }, 3_600_000);
+  });
 });

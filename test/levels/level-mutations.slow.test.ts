@@ -119,5 +119,5 @@ describe('the level compiler', () => {
         expect(names, `${where}: ${errors.map((error) => error.path).join(' ')}`).toBe(true);
       }
     }
-  }, 600_000);
+  });
 });

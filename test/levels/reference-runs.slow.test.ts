@@ -1,23 +1,34 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { World } from '#domain';
-import { listDomainControllers, rows } from '#domain/selectors';
+import { listInvariantViolations, type World } from '#domain';
+import {
+  countScoredUsers,
+  hasMailServiceStarted,
+  listCauseComponents,
+  listDomainControllers,
+  listIncidentComponents,
+  rows,
+} from '#domain/selectors';
 import {
   createSession,
   findMistakes,
   getInitialWorld,
   getLevelActivity,
   runScript,
+  type ScriptResult,
   type Session,
 } from '#session';
 import { getAddressPlan } from '../../src/app/classroom/instructor/handout/address-plan.ts';
+import { countLevelUsers } from '../../src/app/play/briefing/level-users.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { expectTruthfulClusterView } from '../properties/cluster-view-checks.ts';
 import { expectTruthfulFailureTest } from '../properties/failure-test-checks.ts';
+import { startVariant } from '../support/level-variants.ts';
 import { expectTruthfulInspector } from '../unit/inspector/disclosure-checks.ts';
 import { loadEnglish } from '../unit/inspector/support.ts';
 import { getBuiltInLevel } from './support.ts';
 
-const SEED = 1;
+/** The level validation tests use seeds 1 to 3. */
+const SEED = 9;
 
 const listAddresses = (world: World) =>
   [
@@ -36,9 +47,24 @@ beforeAll(loadEnglish);
 describe.each(listBuiltInLevelIds())('the reference solution of %s', (id) => {
   const level = getBuiltInLevel(id);
   let run: Session;
+  let script: ScriptResult;
   beforeAll(() => {
     run = createSession({ level, seed: SEED });
-    runScript(run, run.level.reference, level.setup.deadlineMs + 1);
+    script = runScript(run, run.level.reference, level.setup.deadlineMs + 1);
+  });
+
+  it('is accepted step by step, and violates no invariant', () => {
+    expect(script.refused).toEqual([]);
+    expect(listInvariantViolations(run.frame().world)).toEqual([]);
+  });
+
+  it('serves the number of users in the briefing diagram', () => {
+    // In a level that starts without a virtual server, users connect after the trainee builds one.
+    const world = [getInitialWorld(level, SEED), run.frame().world].find(hasMailServiceStarted);
+    // A lab that ends before Exchange serves anyone shows the users for whom the cluster is being built.
+    expect(countLevelUsers(level)).toBe(
+      world === undefined ? level.setup.mailUsers : countScoredUsers(world),
+    );
   });
 
   it('agrees with the address plan in the handout', () => {
@@ -60,7 +86,8 @@ describe.each(listBuiltInLevelIds())('the reference solution of %s', (id) => {
   // A design challenge has no outages, and `failure-test.slow.test.ts` tests its designs.
   if (getLevelActivity(level).kind === 'challenge') return;
 
-  it('contains no mistakes', () => {
+  it('earns gold and contains no mistakes', () => {
+    expect(run.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
     expect(findMistakes(run)).toEqual([]);
   });
 
@@ -69,4 +96,27 @@ describe.each(listBuiltInLevelIds())('the reference solution of %s', (id) => {
     expect(world.goal.outcome).toBe('won');
     expectTruthfulFailureTest(world, Number.parseInt(id, 10));
   });
+
+  const { causes } = level.setup;
+  if (causes === undefined) return;
+
+  it('has a cause for each variant, and a root cause that a report can name', () => {
+    const variants = (level.twists ?? []).flatMap(({ from }) => from.map((variant) => variant.id));
+    expect(variants.filter((variant) => !causes.some((cause) => cause.for === variant))).toEqual([]);
+    const { world } = run.frame();
+    const offered = listIncidentComponents(world).map(({ name }) => name);
+    const roots = world.goal.incident?.causes.filter(({ role }) => role === 'root') ?? [];
+    expect(roots.flatMap(listCauseComponents).filter((name) => offered.includes(name))).not.toEqual([]);
+    // Some resources exist in only one variant.
+    for (const { for: variant, components } of causes) {
+      const others = components.filter((name) => !offered.includes(name));
+      if (others.length === 0) continue;
+      const own = listIncidentComponents(startVariant(id, variant ?? '').frame().world);
+      expect(own.map(({ name }) => name)).toEqual(expect.arrayContaining(others));
+    }
+  });
+});
+
+it('the briefing diagram adds the users of a server that the level does not list by name', () => {
+  expect(countLevelUsers(getBuiltInLevel('31-half-the-house'))).toBe(500);
 });

@@ -20,7 +20,7 @@ beforeAll(() => {
   const session = createSession({ level, seed: 3 });
   runScript(session, level.reference.slice(0, 20), minutes(6));
   save = session.save();
-}, 120_000);
+});
 
 const open = (json: unknown) => openSave(json, (id) => (id === level.id ? level : null));
 
@@ -148,7 +148,7 @@ describe('save validation', () => {
       expect(describeSaveFileError(opened.error, translateEnglish), where).not.toMatch(/\{\{|reasons:/);
       if (!['notJson', 'foreign'].includes(opened.error.code)) expect(opened.error.path, where).not.toBe('');
     }
-  }, 600_000);
+  });
 
   it('reports a specific error code and path for each type of problem', () => {
     const codeOf = (json: unknown) => {

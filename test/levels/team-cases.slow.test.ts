@@ -72,7 +72,7 @@ describe.each([
   let runs: readonly Observation[] = [];
   beforeAll(() => {
     runs = startCombinations(id).map(observe);
-  }, 60_000);
+  });
 
   /** For each root cause of each run, whether every run that looks the same to these roles also has it. */
   const listCertainties = (roles: readonly Role[]): readonly boolean[] =>

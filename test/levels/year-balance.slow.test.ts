@@ -98,13 +98,13 @@ it('every design challenge offers a year', () => {
   );
 });
 
-describe.each(challenges)('the year of $id', { timeout: 3_600_000 }, (challenge) => {
+describe.each(challenges)('the year of $id', (challenge) => {
   let level: CompiledLevel;
   let careful: PlayedYears;
   beforeAll(() => {
     level = getYearLevel(challenge);
     careful = playYears(level, scriptedOperator);
-  }, 3_600_000);
+  });
 
   /** Prints a row of the balance table, and checks that the outside events are those of the careful years. */
   function compare(name: string, { years, goldShare, sorted }: PlayedYears): number {

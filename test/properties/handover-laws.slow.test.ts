@@ -29,38 +29,28 @@ const designChanges: Readonly<Partial<Record<WeaknessId, Command>>> = {
 };
 const introduced = new Set<string>();
 
-it.each(isFullSweep() ? listBuiltInLevelIds() : SAMPLE)(
-  'level %s obeys the laws of the handover',
-  (id) => {
-    const level = getBuiltInLevel(id);
-    const kinds = weaknessIds.filter((kind) => isFullSweep() || !introduced.has(`leave ${kind}`));
-    const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
-    const checks = seeds.flatMap((seed) => [...checkHandoverLaws(level, seed, kinds)]);
-    for (const { law, variation } of checks) if (law === 9) introduced.add(variation.replace(/ \(.*/, ''));
-    const violations = checks.filter(({ isObeyed }) => !isObeyed);
-    expect(violations.map(({ law, seed, variation }) => `law ${law}, seed ${seed}: ${variation}`)).toEqual(
-      [],
-    );
-  },
-  1_800_000,
-);
+it.each(isFullSweep() ? listBuiltInLevelIds() : SAMPLE)('level %s obeys the laws of the handover', (id) => {
+  const level = getBuiltInLevel(id);
+  const kinds = weaknessIds.filter((kind) => isFullSweep() || !introduced.has(`leave ${kind}`));
+  const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
+  const checks = seeds.flatMap((seed) => [...checkHandoverLaws(level, seed, kinds)]);
+  for (const { law, variation } of checks) if (law === 9) introduced.add(variation.replace(/ \(.*/, ''));
+  const violations = checks.filter(({ isObeyed }) => !isObeyed);
+  expect(violations.map(({ law, seed, variation }) => `law ${law}, seed ${seed}: ${variation}`)).toEqual([]);
+});
 
 it.each([
   ['63-dead-storage-path', [/to FC-SW2/, /hba1 to ARRAY1/, /no zones/, /one zone/]],
   ['64-power-failure', [/NODE1.psu. to FEED/, /to UPS-A/]],
   ['73-quarantined-node', [/nic2 to LAN-SW1/, /to PDU-B/, /quarantineThreshold 2/, /share witness/]],
-])(
-  'in level %s, every deviation from the plan loses gold',
-  (id, expected) => {
-    const checks = [...checkHandoverLaws(getBuiltInLevel(id), 1, ['planDeviation'])];
-    expect(checks.flatMap(({ law, variation, isObeyed }) => (isObeyed ? [] : `${law} ${variation}`))).toEqual(
-      [],
-    );
-    const left = checks.filter(({ law, variation }) => law === 9 && variation.startsWith('leave'));
-    expect(expected.filter((pattern) => !left.some(({ variation }) => pattern.test(variation)))).toEqual([]);
-  },
-  600_000,
-);
+])('in level %s, every deviation from the plan loses gold', (id, expected) => {
+  const checks = [...checkHandoverLaws(getBuiltInLevel(id), 1, ['planDeviation'])];
+  expect(checks.flatMap(({ law, variation, isObeyed }) => (isObeyed ? [] : `${law} ${variation}`))).toEqual(
+    [],
+  );
+  const left = checks.filter(({ law, variation }) => law === 9 && variation.startsWith('leave'));
+  expect(expected.filter((pattern) => !left.some(({ variation }) => pattern.test(variation)))).toEqual([]);
+});
 
 it.each(Object.entries(designChanges))('a change to a design can introduce %s', (weakness, command) => {
   const challenge = getBuiltInLevel('60-design-for-maintenance');

@@ -12,9 +12,7 @@ test('the test cluster has a target for every kind of fault', () => {
   expect([...new Set(kinds)].sort()).toEqual(faultKindsOf2003.toSorted());
 });
 
-test('after repairs, every group is online or has a documented reason not to be', {
-  timeout: Math.max(SEEDS, DEFAULT_SEEDS) * 1_200,
-}, () => {
+test('after repairs, every group is online or has a documented reason not to be', () => {
   const { runs, whole, reasons } = runLivenessTrials(SEEDS, 1);
   expect(runs).toBe(SEEDS);
   if (SEEDS < DEFAULT_SEEDS) return;

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { runRandomSequences, sequencesPerPart } from './random-runs.ts';
 
-test('invariants hold under random commands, cable disconnections and power failures (part 1 of 2)', {
-  timeout: Math.max(3_600_000, sequencesPerPart() * 300),
-}, () => {
+test('invariants hold under random commands, cable disconnections and power failures (part 1 of 2)', () => {
   const count = sequencesPerPart();
   expect(runRandomSequences(count, 1)).toBe(count);
 });

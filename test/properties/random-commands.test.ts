@@ -5,6 +5,6 @@ const RUNS = 200;
 /** The slow tier uses seeds 1 and 2. */
 const SEED = 3;
 
-test(`invariants hold for ${RUNS} random sequences of commands and faults`, { timeout: 600_000 }, () => {
+test(`invariants hold for ${RUNS} random sequences of commands and faults`, () => {
   expect(runRandomSequences(RUNS, SEED)).toBe(RUNS);
 });

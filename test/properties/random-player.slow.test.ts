@@ -13,9 +13,7 @@ test('the random player has a level for every kind of activity', () => {
   expect(new Set(kinds)).toEqual(new Set([...Object.keys(levelActivities), 'shift', 'sandbox']));
 });
 
-test('random runs have no exception, hang or hash mismatch', {
-  timeout: 300_000 + runs * 20_000,
-}, async () => {
+test('random runs have no exception, hang or hash mismatch', async () => {
   const ids = runs > sampledIds.length ? allIds : sampledIds;
   const totals = new RandomRunTotals();
   for (let seed = 1; seed <= runs; seed += 1) {

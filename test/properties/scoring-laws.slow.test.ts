@@ -20,31 +20,23 @@ const listViolations = (checks: readonly LawCheck[]) =>
     .filter(({ isObeyed }) => !isObeyed)
     .map(({ law, seed, variation }) => `law ${law}, seed ${seed}: ${variation}`);
 
-it.each(ids)(
-  'level %s obeys the laws of scoring',
-  (id) => {
-    const template = getBuiltInLevel(id);
-    const seeds = isFullSweep() ? listSeedsCoveringVariants(template) : [1 + (Number.parseInt(id, 10) % 2)];
-    const checks = listPlayableLevels(template).flatMap((level) =>
-      seeds
-        .flatMap((seed) => [...checkLaws(level, seed)])
-        .map((one) => ({ ...one, kind: getLevelActivity(level).kind })),
-    );
-    runs.push(...checks);
-    expect(listViolations(checks)).toEqual([]);
-  },
-  1_800_000,
-);
+it.each(ids)('level %s obeys the laws of scoring', (id) => {
+  const template = getBuiltInLevel(id);
+  const seeds = isFullSweep() ? listSeedsCoveringVariants(template) : [1 + (Number.parseInt(id, 10) % 2)];
+  const checks = listPlayableLevels(template).flatMap((level) =>
+    seeds
+      .flatMap((seed) => [...checkLaws(level, seed)])
+      .map((one) => ({ ...one, kind: getLevelActivity(level).kind })),
+  );
+  runs.push(...checks);
+  expect(listViolations(checks)).toEqual([]);
+});
 
-it.each(sample(listBuiltInLevelIds(), 12))(
-  'each faulty run of level %s names its reason',
-  (id) => {
-    const level = getBuiltInLevel(id);
-    const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
-    expect(listViolations(seeds.flatMap((seed) => [...checkFaultyRuns(level, seed)]))).toEqual([]);
-  },
-  1_800_000,
-);
+it.each(sample(listBuiltInLevelIds(), 12))('each faulty run of level %s names its reason', (id) => {
+  const level = getBuiltInLevel(id);
+  const seeds = isFullSweep() ? listSeedsCoveringVariants(level) : [1];
+  expect(listViolations(seeds.flatMap((seed) => [...checkFaultyRuns(level, seed)]))).toEqual([]);
+});
 
 describe('the sample of levels', () => {
   it('has checked each law in most levels', () => {

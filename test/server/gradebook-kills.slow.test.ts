@@ -60,7 +60,6 @@ async function startServer(usesPostgres: boolean): Promise<ServerProcess> {
 
 it.for(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])(
   `on %s, the gradebook equals a replay of every attempt and keeps every override after ${KILLS} server kills`,
-  { timeout: 400_000 },
   async (database) => {
     const server = await startServer(database === 'PostgreSQL');
     const api = new InstructorClient(server.url);

@@ -38,7 +38,7 @@ function brokenLevel(name: string, change: (text: string) => string): string {
   return copy;
 }
 
-describe('play', { timeout: 180_000 }, () => {
+describe('play', () => {
   it('names the failed server in an objective title', async () => {
     const { out } = await sim('play', '00-first-five-minutes', '--solution');
     expect(out).toContain('Objective complete: Survive the failure of NODE1');
@@ -145,7 +145,7 @@ describe('play', { timeout: 180_000 }, () => {
   });
 });
 
-describe('levels', { timeout: 180_000 }, () => {
+describe('levels', () => {
   it('fails with --laws if an alternative solution excuses a needless outage', async () => {
     const level = join(mkdtempSync(join(folder, 'level-')), '02-two-of-everything');
     cpSync(new URL('../../../levels/02-two-of-everything', import.meta.url), level, { recursive: true });
@@ -347,5 +347,5 @@ describe('CLI process', () => {
     expect([run.status, run.stdout]).toEqual([2, '']);
     expect(run.stderr).toContain('The level "nowhere" was not found.');
     expect(run.stderr).not.toMatch(/\bat .*:\d+:\d+/);
-  }, 120_000);
+  });
 });

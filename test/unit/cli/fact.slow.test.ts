@@ -123,7 +123,7 @@ describe('sim fact', () => {
     const out = execFileSync(process.execPath, args, { cwd, encoding: 'utf8' });
     expect(out).toContain('299631');
     expect(out).not.toContain('Tests:');
-  }, 60_000);
+  });
 
   it('lists the facts for a prefix, or all prefixes if there is no argument', async () => {
     expect((await fact('M')).out.map((line) => line.slice(0, 3))).toEqual(['M-1', 'M-2', 'M-3', 'M-4']);

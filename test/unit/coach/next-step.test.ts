@@ -40,9 +40,7 @@ describe("the coach's next step", () => {
     expect(suggestion(session)).toBe('ended');
   });
 
-  it('identifies the public network by address when connections are not renamed', {
-    timeout: 60_000,
-  }, () => {
+  it('identifies the public network by address when connections are not renamed', () => {
     const level = getFirstLevel();
     const session = createSession({ level, seed: 4 });
     const asInTheDialog = (command: Command): Command =>

@@ -30,7 +30,7 @@ const strict: Translate = (key, params) => {
   return text;
 };
 
-describe('texts', { timeout: 180_000 }, () => {
+describe('texts', () => {
   it('exist for every reason, finding and command', () => {
     for (const code of reasonCodes) strict(reasonMessageKey(code), {});
     for (const code of analysisCodes) strict(configAnalysisMessageKey(code), {});

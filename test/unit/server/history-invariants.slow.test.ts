@@ -204,4 +204,4 @@ it('only voiding or a new rule lowers a grade, and dialogs and exports state the
       ['latest', parse('allowRetakes, submit 3, submit 0, keep 1, restore, void')],
     ],
   });
-}, 120_000);
+});

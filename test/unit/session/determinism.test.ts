@@ -12,13 +12,13 @@ const level = getFirstLevel();
 const run = recordSolution(level, SEED);
 
 /** `test/e2e/determinism.test.ts` runs the same checks in Chromium. */
-describe('replaying a log reproduces its hash', { timeout: 300_000 }, () => {
+describe('replaying a log reproduces its hash', () => {
   it.each(replayStrategyNames)('%s', (mode) => {
     expect(replayWithStrategy(level, run, mode)).toBe(run.hash);
   });
 });
 
-describe('a session', { timeout: 300_000 }, () => {
+describe('a session', () => {
   it('reopens its save and reconstructs the world at any earlier time', () => {
     const session = createSession({ level, seed: SEED });
     const seen = new Map<number, string>();

@@ -7,7 +7,7 @@ import { getFirstLevel } from '../../levels/support.ts';
 
 const plug: Command = { type: 'connectCable', cableKind: 'power', from: '{hit}/psu1', to: 'PDU-A/out5' };
 
-describe('scripts', { timeout: 180_000 }, () => {
+describe('scripts', () => {
   it('resolve the {hit} placeholder only after the fault occurs', () => {
     const session = createSession({ level: getFirstLevel(), seed: 2 });
     const { world } = session.frame();

@@ -21,7 +21,7 @@ beforeAll(() => {
   run.do({ type: 'holdPowerButton', device: 'NODE1' });
   run.wait(minutes(5));
   world = run.world;
-}, 120_000);
+});
 
 const lines = () => buildClusterLog(world, 'NODE2').lines;
 const textOf = (line: ReturnType<typeof lines>[number]) => formatClusterLogMessage(line, translateEnglish);

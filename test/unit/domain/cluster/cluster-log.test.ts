@@ -30,7 +30,7 @@ describe('cluster.log', () => {
   beforeAll(() => {
     cutAt = createClusterRun(5).world.now;
     run = powerCut();
-  }, 120_000);
+  });
 
   const sinceCut = (node: string) => linesOf(run.world, node).filter((line) => line.at >= cutAt);
 

@@ -32,7 +32,7 @@ describe('power loss on the node that owns every group (F-7)', () => {
     run = fromBuilt();
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
     run.wait(minutes(5));
-  }, 120_000);
+  });
 
   test('missed heartbeats are detected on each network after 2.4 s (event 1123, W-5)', () => {
     expect(times(run.world, since(), 'network.communicationLost')).toEqual([2_400, 2_400]);

@@ -98,31 +98,27 @@ const breaksEquipment = ({ fault }: FaultOnTarget): boolean =>
 describe('a loss of redundancy leaves evidence in a log (HW-42)', () => {
   const testedParts = new Set<string | undefined>();
 
-  it.each(Object.entries(labs))(
-    'in a lab with %s',
-    (_name, lab) => {
-      const before = buildWorld(lab);
-      const risks = listCurrentRiskReasons(before);
-      const controllers = listReachableControllers(before).length;
-      const losses = listInjectableFaults(before).flatMap((one) => {
-        const stage = worldToScriptTarget(before);
-        stage.advanceTo(ms(before.now + 1));
-        expect(stage.submit({ type: 'injectFault', ...one })).toMatchObject({ ok: true });
-        stage.advanceTo(ms(before.now + NOTICE_MS));
-        const world = stage.world();
-        if (one.target.kind === 'part') testedParts.add(findPart(world, one.target.part)?.kind);
-        const isAtRisk = listCurrentRiskReasons(world).some((risk) => !risks.includes(risk));
-        // No node logs the loss of a domain controller that it can do without.
-        const isBroken = breaksEquipment(one) && listReachableControllers(world).length === controllers;
-        const isLoss = (isAtRisk || isBroken) && Object.keys(world.ledger.open).length === 0;
-        const name = `${one.fault} ${Object.values(one.target).slice(1).join(' ')}`;
-        return isLoss ? { name, evidence: listEvidence(world, before.now + 1) } : [];
-      });
-      expect(losses.length).toBeGreaterThan(10);
-      expect(losses.filter(({ evidence }) => evidence.length === 0).map(({ name }) => name)).toEqual([]);
-    },
-    300_000,
-  );
+  it.each(Object.entries(labs))('in a lab with %s', (_name, lab) => {
+    const before = buildWorld(lab);
+    const risks = listCurrentRiskReasons(before);
+    const controllers = listReachableControllers(before).length;
+    const losses = listInjectableFaults(before).flatMap((one) => {
+      const stage = worldToScriptTarget(before);
+      stage.advanceTo(ms(before.now + 1));
+      expect(stage.submit({ type: 'injectFault', ...one })).toMatchObject({ ok: true });
+      stage.advanceTo(ms(before.now + NOTICE_MS));
+      const world = stage.world();
+      if (one.target.kind === 'part') testedParts.add(findPart(world, one.target.part)?.kind);
+      const isAtRisk = listCurrentRiskReasons(world).some((risk) => !risks.includes(risk));
+      // No node logs the loss of a domain controller that it can do without.
+      const isBroken = breaksEquipment(one) && listReachableControllers(world).length === controllers;
+      const isLoss = (isAtRisk || isBroken) && Object.keys(world.ledger.open).length === 0;
+      const name = `${one.fault} ${Object.values(one.target).slice(1).join(' ')}`;
+      return isLoss ? { name, evidence: listEvidence(world, before.now + 1) } : [];
+    });
+    expect(losses.length).toBeGreaterThan(10);
+    expect(losses.filter(({ evidence }) => evidence.length === 0).map(({ name }) => name)).toEqual([]);
+  });
 
   it('has failed every kind of part', () => {
     expect(partKinds.filter((kind) => !testedParts.has(kind))).toEqual([]);

@@ -1,18 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
-import {
-  isWrappingUp,
-  listCauseComponents,
-  listIncidentComponents,
-  MAX_EVIDENCE,
-  WRAP_UP_MS,
-} from '#domain/selectors';
+import { isWrappingUp, listIncidentComponents, MAX_EVIDENCE, WRAP_UP_MS } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { createSession, runScript, type Session, sessionToScriptTarget, simulateUntil } from '#session';
 import { listBuiltInLevelIds } from '../../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../../levels/support.ts';
-import { startVariant } from '../../../support/level-variants.ts';
 
 const start = (id: string, seed: number) => createSession({ level: getBuiltInLevel(id), seed });
 const step = (command: Command): CompiledScriptStep => ({
@@ -186,26 +179,4 @@ const cases = levels.filter(({ setup }) => setup.causes !== undefined);
 it('treats every built-in troubleshooting and on-call level as a case', () => {
   const hidingCauses = levels.filter(({ showsInternals, isTest }) => !showsInternals && !isTest);
   expect(cases.map(({ id }) => id)).toEqual(hidingCauses.map(({ id }) => id));
-});
-
-describe.each(cases)('level $id', (level) => {
-  const { causes, ...setup } = level.setup;
-
-  it('has a cause for each variant, and a root cause that a report can name', () => {
-    const variants = (level.twists ?? []).flatMap(({ from }) => from.map(({ id }) => id));
-    expect(variants.filter((id) => !causes?.some((cause) => cause.for === id))).toEqual([]);
-    const session = start(level.id, 1);
-    runScript(session, session.level.reference, setup.deadlineMs);
-    const { world } = session.frame();
-    const offered = listIncidentComponents(world).map(({ name }) => name);
-    const roots = world.goal.incident?.causes.filter(({ role }) => role === 'root') ?? [];
-    expect(roots.flatMap(listCauseComponents).filter((name) => offered.includes(name))).not.toEqual([]);
-    // Some resources exist in only one variant.
-    for (const { for: variant, components } of causes ?? []) {
-      const others = components.filter((name) => !offered.includes(name));
-      if (others.length === 0) continue;
-      const own = listIncidentComponents(startVariant(level.id, variant ?? '').frame().world);
-      expect(own.map(({ name }) => name)).toEqual(expect.arrayContaining(others));
-    }
-  });
 });

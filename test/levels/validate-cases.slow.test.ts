@@ -1,0 +1,3 @@
+import { checkLevelValidation } from './level-validation-checks.ts';
+
+checkLevelValidation('case');
