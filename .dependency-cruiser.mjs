@@ -358,12 +358,6 @@ const generalRules = [
     { path: '^(test|scripts)/' },
   ),
   error(
-    'no-circular',
-    'Circular imports, including type-only imports, make files hard to read and move separately.',
-    {},
-    { circular: true },
-  ),
-  error(
     'no-orphans',
     'This module is unused. Import it or delete it.',
     { path: '^src/', orphan: true, pathNot: '\\.d\\.ts$' },
@@ -386,6 +380,8 @@ export default {
   options: {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '\\.(css|svg|png|json)(\\?|$)|^src/released/archive/' },
+    // `scripts/checks/boundaries.ts` searches for cycles.
+    skipAnalysisNotInRules: true,
     // Include type-only imports, and distinguish them from value imports.
     tsPreCompilationDeps: true,
     enhancedResolveOptions: {

@@ -1,13 +1,14 @@
 import { configDefaults, defineConfig } from 'vitest/config';
+import { BROWSER_TESTS, SLOW_TESTS } from './scripts/ci/test-files.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { fastExportsPlugin } from './scripts/vite/fast-exports-plugin.ts';
 import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
+import { DurationReporter } from './test/support/duration-reporter.ts';
 import { LongestFirstSequencer } from './test/support/longest-first.ts';
 import { SummaryReporter } from './test/support/summary-reporter.ts';
+import { SOAK_TIMEOUT_MS, TEST_TIMEOUT_MS } from './test/support/timeouts.ts';
 
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
-const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
-const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
 /** These tests count frames and compare screenshots, so nothing else can run at the same time. */
 const CANVAS_TESTS = ['test/e2e/rack-canvas.test.ts'];
 
@@ -29,7 +30,7 @@ const SOAK_SIZES = {
   EXTRA_WAYS: '40',
   /** Server kills during a course in `gradebook-kills`. */
   GRADEBOOK_KILLS: '20',
-  /** Seeds for each level in `validate-levels`. */
+  /** Seeds for each level in `validate-labs`, `validate-cases` and `validate-challenges`. */
   LEVEL_SEEDS: '50',
   /** Two-hour recovery checks after repairs in `liveness`. */
   LIVENESS_SEEDS: '10000',
@@ -61,8 +62,6 @@ function nodeProject(name: string, include: readonly string[], without: readonly
     include: [...include],
     exclude: [...exclude, ...without],
     globalSetup: [COMPILE_CONTENT],
-    testTimeout: 300_000,
-    hookTimeout: 120_000,
     maxWorkers: '100%',
     // The engine allocates many short-lived objects. A larger young generation means fewer collections, and
     // no core is free for a helper thread.
@@ -83,8 +82,6 @@ function browserProject(name: string, include: readonly string[], without: reado
     retry: 1,
     // The default of one second is too short for a page on a slow machine.
     expect: { poll: { timeout: 20_000 } },
-    testTimeout: 900_000,
-    hookTimeout: 120_000,
     // A browser test often waits for a timer or a server, so a third worker keeps two cores busy.
     maxWorkers: 3,
     sequence: { groupOrder: GROUP.browser },
@@ -116,13 +113,23 @@ const SOAK = ALL_TIERS.map((project) => ({
   ...project,
   env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
   retry: 0,
-  testTimeout: 3_600_000,
 }));
+
+/** A test that has been scaled up can take much longer than the usual limit. */
+function getTimeout(mode: string): number {
+  const isScaled = mode === 'soak' || Object.keys(SOAK_SIZES).some((name) => process.env[name]);
+  return isScaled ? SOAK_TIMEOUT_MS : TEST_TIMEOUT_MS;
+}
 
 export default defineConfig(({ mode }) => ({
   plugins: [fastExportsPlugin(), contentPlugin()],
   test: {
-    reporters: ['default', new SummaryReporter(), new ClosingLineReporter()],
+    reporters: [
+      'default',
+      new SummaryReporter(),
+      new ClosingLineReporter(),
+      ...(mode === 'durations' ? [new DurationReporter()] : []),
+    ],
     sequence: { sequencer: LongestFirstSequencer },
     // Shared modules are loaded once per worker, so tests must not leave module-level state behind.
     isolate: false,
@@ -130,7 +137,7 @@ export default defineConfig(({ mode }) => ({
     server: { deps: { external: [/\/released\/archive\//] } },
     projects: (mode === 'soak' ? SOAK : ALL_TIERS).map((test) => ({
       extends: true,
-      test,
+      test: { ...test, testTimeout: getTimeout(mode), hookTimeout: getTimeout(mode) },
     })),
   },
 }));

@@ -9,7 +9,7 @@ const INPUTS = [
     'index.html',
     'vite.config.ts',
     'tsconfig.json',
-    'tsconfig.base.json',
+    ...['base', 'engine', 'web', 'node'].map((project) => `tsconfig.${project}.json`),
     'package.json',
     'package-lock.json',
   ],

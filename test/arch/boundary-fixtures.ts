@@ -204,19 +204,6 @@ export const BOUNDARY_VIOLATIONS: readonly BoundaryViolation[] = [
     path: 'src/domain/plant-test-support.ts',
     source: sourceWithImport('../../test/support/helper.ts'),
   },
-  // A typical cycle, in which a dialog imports its props type from the file that opens it.
-  {
-    rule: 'no-circular',
-    path: 'src/ui/plant-window.ts',
-    source:
-      "import { box } from './plant-box.ts';\nexport interface Props { readonly title: string }\nexport const all = [box];\n",
-  },
-  {
-    rule: 'no-circular',
-    path: 'src/ui/plant-box.ts',
-    source:
-      "import type { Props } from './plant-window.ts';\nexport const box = ({ title }: Props) => title;\n",
-  },
   { rule: 'no-orphans', path: 'src/domain/plant-orphan.ts', source: 'export const alone = 1;\n' },
   { rule: 'not-to-unresolvable', path: 'src/domain/plant-lost.ts', source: sourceWithImport('./gone.ts') },
 ];

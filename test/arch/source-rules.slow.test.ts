@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
-import { ENGINE_FOLDERS, findNondeterministicCode } from '../../scripts/checks/determinism.ts';
+import { findNondeterministicCode } from '../../scripts/checks/determinism.ts';
 import { findDeprecatedImports, findWildcardExports } from '../../scripts/checks/entry-points.ts';
 import { findPhaserGlobal } from '../../scripts/checks/phaser-global.ts';
 import { findRawControls } from '../../scripts/checks/raw-controls.ts';
@@ -9,26 +9,8 @@ import { findSizeViolations } from '../../scripts/checks/size-limits.ts';
 import { formatFinding, readSources } from '../../scripts/checks/source-files.ts';
 
 const FIXTURES = 'test/arch/planted';
-const allSources = readSources('.', ['src', 'scripts', 'test'], /^test\/arch\/planted\//);
-const productSources = allSources.filter(({ path }) => path.startsWith('src/'));
-
-describe('source checks', () => {
-  it('scan all product source files', () => {
-    expect(productSources.length).toBeGreaterThan(60);
-    for (const folder of ENGINE_FOLDERS) {
-      expect(
-        productSources.filter(({ path }) => path.startsWith(`${folder}/`)),
-        folder,
-      ).not.toEqual([]);
-    }
-  });
-});
 
 describe('banned engine constructs', () => {
-  it('do not occur in the engine', () => {
-    expect(findNondeterministicCode(readSources('.', ENGINE_FOLDERS)).map(formatFinding)).toEqual([]);
-  });
-
   it('are detected on exactly the marked fixture lines', () => {
     const root = `${FIXTURES}/engine-bans`;
     const [file] = readSources(root, ['src/domain']);
@@ -65,10 +47,6 @@ describe('banned engine constructs', () => {
 });
 
 describe('the Phaser global', () => {
-  it('is used only in the rack scene', () => {
-    expect(findPhaserGlobal(productSources).map(formatFinding)).toEqual([]);
-  });
-
   it('is detected in a fixture outside the rack scene', () => {
     const found = findPhaserGlobal(readSources(`${FIXTURES}/phaser-global`, ['src'])).map(formatFinding);
     expect(found).toEqual(['src/rack/model/global-type.ts:1: Phaser can be used only in src/rack/scene']);
@@ -79,16 +57,14 @@ describe('entry points', () => {
   const { imports } = JSON.parse(readFileSync('package.json', 'utf8'));
   const planted = readSources(`${FIXTURES}/entry-points`, ['src']);
 
-  it('list their exports by name', () => {
-    expect(findWildcardExports(productSources, imports).map(formatFinding)).toEqual([]);
+  it('must list their exports by name', () => {
     expect(findWildcardExports(planted, imports).map(formatFinding)).toEqual([
       'src/kernel/index.ts:3: an entry point must list its exports by name',
       'src/kernel/index.ts:4: an entry point must list its exports by name',
     ]);
   });
 
-  it('have deprecated names that product code does not use', () => {
-    expect(findDeprecatedImports(productSources, imports).map(formatFinding)).toEqual([]);
+  it('have deprecated names that product code cannot use', () => {
     expect(findDeprecatedImports(planted, imports).map(formatFinding)).toEqual([
       'src/kernel/hash.ts:1: lanes is deprecated in ./deprecated.ts',
       'src/session/replay.ts:1: canonical is deprecated in #kernel',
@@ -98,10 +74,6 @@ describe('entry points', () => {
 });
 
 describe('raw controls', () => {
-  it('occur only in the control kit', () => {
-    expect(findRawControls(productSources).map(formatFinding)).toEqual([]);
-  });
-
   it('are detected in a fixture outside the kit', () => {
     expect(findRawControls(readSources(`${FIXTURES}/raw-controls`, ['src'])).map(formatFinding)).toEqual([
       'src/app/home/raw.tsx:3: replace <input> with a kit component',
@@ -113,11 +85,7 @@ describe('raw controls', () => {
 });
 
 describe('size limits', () => {
-  it('are met by all files', () => {
-    expect(findSizeViolations(allSources).map(formatFinding)).toEqual([]);
-  });
-
-  it('reject a file and a function that are too long, but not a long registry or long JSX', () => {
+  it('report a file and a function that are too long, but not a long registry or long JSX', () => {
     expect(findSizeViolations(readSources(`${FIXTURES}/size`, ['src'])).map(formatFinding)).toEqual([
       'src/long-file.ts:401: file has 401 lines; the limit is 400',
       'src/long-function.ts:1: function has 74 lines; the limit is 70',

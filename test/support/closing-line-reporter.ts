@@ -33,6 +33,15 @@ export function formatClosingLine(counts: TestCounts): string {
   return `${counts.passed} passed, ${counts.failed} failed${skipped}`;
 }
 
+/** Returns null for any other line. */
+export function parseClosingLine(line: string): TestCounts | null {
+  const [match, passed, failed, skipped = 0] =
+    /^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/.exec(line) ?? [];
+  return match === undefined
+    ? null
+    : { passed: Number(passed), failed: Number(failed), skipped: Number(skipped) };
+}
+
 /** Counts one failure if the run ended abnormally without a failed test. */
 export function withExitCode(counts: TestCounts | undefined, exitCode: number): TestCounts {
   const known = counts ?? { passed: 0, failed: 0, skipped: 0 };

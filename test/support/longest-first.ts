@@ -1,8 +1,5 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-
-/** Matches the test files that run much longer than their size suggests. */
-const LONG_RUNNING =
-  /^test\/(arch|levels|modes|properties|released|scenarios|server)\/|\/(screens|package|play-level|follow-the-coach|upgrade|firefox)[-.]/;
+import { listSlowTests } from '../../scripts/ci/test-files.ts';
 
 /**
  * Starts long-running files first, because one that started last would leave the other workers idle. Vitest
@@ -11,11 +8,12 @@ const LONG_RUNNING =
 export class LongestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    const rank = ({ moduleId }: TestSpecification) =>
-      LONG_RUNNING.test(moduleId.slice(this.ctx.config.root.length + 1)) ? 0 : 1;
+    const durations = new Map(listSlowTests().map(({ path, seconds }) => [path, seconds]));
+    const secondsOf = ({ moduleId }: TestSpecification) =>
+      durations.get(moduleId.slice(this.ctx.config.root.length + 1)) ?? 0;
     // A worker imports everything again when it switches projects, so each project stays together.
     return [...new Set(sorted.map(({ project }) => project))].flatMap((project) =>
-      sorted.filter((file) => file.project === project).toSorted((a, b) => rank(a) - rank(b)),
+      sorted.filter((file) => file.project === project).toSorted((a, b) => secondsOf(b) - secondsOf(a)),
     );
   }
 }

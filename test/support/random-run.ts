@@ -15,6 +15,7 @@ import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { allCommandTypes, RandomPlayer } from '../properties/random-player.ts';
 import { randomSteps, resolveRandomStep } from '../properties/random-steps.ts';
+import { TEST_TIMEOUT_MS } from './timeouts.ts';
 import { getYearLevel } from './years.ts';
 
 /** Lists the built-in levels, the year of each design challenge, and the sandbox templates. */
@@ -48,7 +49,7 @@ export interface RandomRunResult
 
 const RANDOM_RUN_COMMANDS = 200;
 /** The work bound cannot detect an endless loop within one event. This limit turns it into a failure. */
-const WATCHDOG_MS = 900_000;
+const WATCHDOG_MS = TEST_TIMEOUT_MS;
 
 /** Lets the random player play one run. */
 export function playRandomRun(id: string, seed: number): RandomRunResult {

@@ -28,12 +28,15 @@ export class SummaryReporter implements Reporter {
 
 const nameOf = (test: TestCase): string => `${test.module.relativeModuleId} > ${test.fullName}`;
 
+/** The time that a file took to load and run. */
+export function getFileSeconds(module: TestModule): number {
+  const { collectDuration, duration } = module.diagnostic();
+  return (collectDuration + duration) / 1000;
+}
+
 function describeSlowestFiles(modules: readonly TestModule[]): string[] {
   return modules
-    .map((module) => {
-      const { collectDuration, duration } = module.diagnostic();
-      return { file: module.relativeModuleId, seconds: (collectDuration + duration) / 1000 };
-    })
+    .map((module) => ({ file: module.relativeModuleId, seconds: getFileSeconds(module) }))
     .toSorted((a, b) => b.seconds - a.seconds)
     .slice(0, SLOWEST_FILE_COUNT)
     .map(({ file, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${file}`);
