@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { BROWSER_TESTS, SLOW_TESTS } from './scripts/ci/test-files.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
@@ -52,7 +53,7 @@ const SOAK_SIZES = {
 };
 
 /** Groups run sequentially, so that the slow tier's browser tests do not compete with Node.js tests. */
-const GROUP = { node: 0, browser: 1, canvas: 2 };
+const GROUP = { fast: 1, slow: 2, browser: 3, canvas: 4 };
 
 /** Defines a project whose tests do not need a browser. */
 function nodeProject(name: string, include: readonly string[], without: readonly string[] = []) {
@@ -66,7 +67,7 @@ function nodeProject(name: string, include: readonly string[], without: readonly
     // The engine allocates many short-lived objects. A larger young generation means fewer collections, and
     // no core is free for a helper thread.
     execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
-    sequence: { groupOrder: GROUP.node },
+    sequence: { groupOrder: GROUP.fast },
   };
 }
 
@@ -82,8 +83,8 @@ function browserProject(name: string, include: readonly string[], without: reado
     retry: 1,
     // The default of one second is too short for a page on a slow machine.
     expect: { poll: { timeout: 20_000 } },
-    // A browser test often waits for a timer or a server, so a third worker keeps two cores busy.
-    maxWorkers: 3,
+    // A browser test often waits for a timer or a server, so it takes four workers to keep two cores busy.
+    maxWorkers: 4,
     sequence: { groupOrder: GROUP.browser },
   };
 }
@@ -93,7 +94,12 @@ const FAST_TIER = [nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_
 
 /** The projects for `npm run test:slow`. */
 const SLOW_TIER = [
-  nodeProject('slow', SLOW_TESTS, BROWSER_TESTS),
+  {
+    ...nodeProject('slow', SLOW_TESTS, BROWSER_TESTS),
+    // The server tests often wait for a timer or a database, so one more worker keeps the cores busy.
+    maxWorkers: availableParallelism() + 1,
+    sequence: { groupOrder: GROUP.slow },
+  },
   {
     ...browserProject('e2e', BROWSER_TESTS, CANVAS_TESTS),
     globalSetup: [SERVE_GAME, SERVE_SERVER_SCREEN],

@@ -1,5 +1,6 @@
 import type { SelectionPolicy } from './select-tests.ts';
 
+/** One browser test file for each main mode, a wizard and the layout. */
 const JOURNEYS = [
   'e2e/incident-report',
   'e2e/wizards-cluster',
@@ -45,7 +46,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/{domain/run,session/scoring,session/counterfactual}': [...SCORING, 'unit/{domain/run,session}/*'],
     'src/server/lti': ['unit/server/*{lti,lms}*', 'e2e/lti*'],
-    'src/{server,classroom}': [...SERVER, 'released/earlier-servers', 'modes/*'],
+    'src/{server,classroom,api,schema}': [...SERVER, 'released/earlier-servers', 'modes/*'],
     'src/{lms,app/lms}': ['unit/lms/*', 'released/scorm', 'e2e/lms*', 'modes/*'],
     '{src/exam,items,exams}': [
       'unit/{exam,performance-tasks}/*',

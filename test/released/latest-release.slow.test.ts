@@ -4,10 +4,9 @@ import { checkSaves, checkYears } from './save-checks.ts';
 import { finishSolution, listSampledLevelIds, openSaveOrThrow, readSaveFixture } from './saved-runs.ts';
 import { checkScormData } from './scorm-checks.ts';
 import { checkServerUpgrade } from './server-checks.ts';
-import { checkBrowserProfiles, checkExportedFiles } from './user-data-checks.ts';
+import { checkUserData } from './user-data-checks.ts';
 
-for (const check of [checkSaves, checkYears, checkBrowserProfiles, checkExportedFiles])
-  check([latestVersion]);
+for (const check of [checkSaves, checkYears, checkUserData]) check([latestVersion]);
 
 // Earlier saves pass through the current rules when they migrate to the next ones.
 it.each(listSampledLevelIds(latestVersion))('%s from the latest release can be completed', async (id) => {

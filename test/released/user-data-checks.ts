@@ -45,8 +45,14 @@ async function expectRunToOpen(value: unknown) {
   await expectSaveToOpen(run.save);
 }
 
-/** Checks every record that these releases stored in a browser. */
-export function checkBrowserProfiles(versions: readonly string[]): void {
+/** Checks what these releases stored in a browser, and the files that users exported from them. */
+export function checkUserData(versions: readonly string[]): void {
+  checkBrowserProfiles(versions);
+  checkExportedFiles(versions);
+  checkCourseArchives(versions);
+}
+
+function checkBrowserProfiles(versions: readonly string[]): void {
   describe.each(versions.filter(isRecordedVersion))('a browser profile from rules version %s', (release) => {
     const profile = readJsonFixture<Record<string, object>>(`${release}/browser.json`);
     /** The check for each kind of record, by the first part of its key. */
@@ -100,8 +106,7 @@ export function checkBrowserProfiles(versions: readonly string[]): void {
   });
 }
 
-/** Checks the files that users exported from these releases. */
-export function checkExportedFiles(versions: readonly string[]): void {
+function checkExportedFiles(versions: readonly string[]): void {
   it.each(versions.filter(isRecordedVersion))(
     'a progress file from rules version %s keeps all of its data',
     async (release) => {
@@ -145,7 +150,9 @@ export function checkExportedFiles(versions: readonly string[]): void {
       );
     });
   });
+}
 
+function checkCourseArchives(versions: readonly string[]): void {
   describe.each(listVersionsWith('course-archive.zip', versions))(
     'a course archive from rules version %s',
     (release) => {

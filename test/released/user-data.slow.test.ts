@@ -1,5 +1,4 @@
 import { earlierVersions } from './fixtures.ts';
-import { checkBrowserProfiles, checkExportedFiles } from './user-data-checks.ts';
+import { checkUserData } from './user-data-checks.ts';
 
-checkBrowserProfiles(earlierVersions);
-checkExportedFiles(earlierVersions);
+checkUserData(earlierVersions);

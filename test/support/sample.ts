@@ -1,4 +1,4 @@
-/** Whether sweeps cover all their items, as in the soak run. Set `SWEEP=full` to run an item that CI omits. */
+/** Whether sweeps cover all their items, as in the soak run. To enable this, set `SWEEP=full`. */
 export const isFullSweep = (): boolean => process.env['SWEEP'] === 'full';
 
 /**
