@@ -53,14 +53,14 @@ export const FOLDERS = {
   },
   released: { imports: ['session', 'domain', 'kernel'], types: ['levels', 'exam'], npm: [] },
   content: { imports: [], types: ['domain', 'domain/selectors', 'i18n'], npm: [] },
-  i18n: { imports: [], types: [], npm: ['i18next'] },
+  i18n: { imports: ['kernel/time'], types: [], npm: ['i18next'] },
   ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components', 'dequal'] },
   consoles: {
-    imports: ['ui', 'i18n', 'content', 'prompt', 'session', 'domain/selectors'],
+    imports: ['ui', 'i18n', 'content', 'prompt', 'session', 'domain/selectors', 'kernel/time'],
     types: ['domain', 'levels'],
     npm: ['react', '@xstate/react', 'react-i18next'],
   },
-  'cluster-view': { imports: ['domain/selectors'], types: ['domain', 'levels'], npm: [] },
+  'cluster-view': { imports: ['domain/selectors', 'kernel/time'], types: ['domain', 'levels'], npm: [] },
   'rack/model': { imports: ['domain/selectors'], types: ['session', 'domain'], npm: ['xstate'] },
   'rack/scene': { imports: ['rack/model', 'i18n'], types: ['session'], npm: ['phaser'] },
   audio: { imports: [], types: ['session', 'domain'], npm: ['howler'] },
@@ -165,11 +165,12 @@ export const FOLDERS = {
 };
 
 /**
- * Entry points other than `index.ts`: engine selectors for views, error formatting and translation without
- * the engine, the list of languages without their messages, message types for the prompt, the table of
- * activities without the engine, and the verifier process.
+ * Entry points other than `index.ts`: time units and engine selectors for views, error formatting and
+ * translation without the engine, the list of languages without their messages, message types for the prompt,
+ * the table of activities without the engine, and the verifier process.
  */
 const EXTRA_ENTRY_POINTS = {
+  'kernel/time': 'src/kernel/time.ts',
   'domain/selectors': 'src/domain/selectors.ts',
   'courseware/errors': 'src/courseware/errors.ts',
   'courseware/translate': 'src/courseware/translate.ts',

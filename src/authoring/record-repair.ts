@@ -1,10 +1,10 @@
 import type { Command } from '#domain';
 import { areObjectivesMet, isIncidentCommand } from '#domain/selectors';
+import { HOUR_MS } from '#kernel';
 import { msToDuration, type ScriptStepInput } from '#levels';
 import type { Session } from '#session';
 import { recordSolutionSteps } from './recording.ts';
 
-const HOUR_MS = 3_600_000;
 /** The shortest time limit of a lab. */
 export const MIN_LAB_DEADLINE_MS = 4 * HOUR_MS;
 /** Trainees get this many times as long as the recorded repair took. */

@@ -7,9 +7,9 @@ import {
   type WorldSetup,
 } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
+import { MINUTE_MS } from '#kernel';
 import { type CompiledScriptStep, findDeviceModel, msToDuration, timingKeys, weekdays } from '#levels';
 
-const MINUTE_MS = 60_000;
 const DAY_MINUTES = 24 * 60;
 
 type Entries = Readonly<Record<string, unknown>>;

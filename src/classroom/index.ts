@@ -215,7 +215,6 @@ export {
   seatSelectionSchema,
 } from './requests.ts';
 export {
-  DAY_MS,
   getDeletionTime,
   getExpiryTime,
   getLatestDeletionTime,

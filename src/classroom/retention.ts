@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
+import { DAY_MS } from '#kernel';
 import type { ClassRecord } from './class-record.ts';
 
-export const DAY_MS = 24 * 3_600_000;
 export const MAX_RETENTION_DAYS = 3650;
 const DEFAULT_RETENTION_MS = 30 * DAY_MS;
 /** How long before the expiration date the owner is warned. */

@@ -1,7 +1,8 @@
 import { describeReason, localizeEnumValue } from '#content';
 import { loadLevel } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
-import { DAY_MS, getYearScores, listYearLapses } from '#domain';
+import { getYearScores, listYearLapses } from '#domain';
+import { DAY_MS } from '#kernel';
 import {
   buildYear,
   carelessOperators,

@@ -5,6 +5,7 @@ import {
   isInboundMailDelayed,
   listScoredEvss,
 } from '#domain/selectors';
+import { HOUR_MS } from '#kernel/time';
 import type { Disclosure } from './disclosure.ts';
 
 /** The users' incoming mail. */
@@ -16,7 +17,6 @@ export interface MailView {
 
 /** The queue grows in steps, so that its figure is readable and rarely needs to be repainted. */
 const QUEUE_STEP_MS = 5000;
-const HOUR_MS = 3_600_000;
 
 /**
  * Estimates the mail traffic from facts that the top bar, the pager and the client list already show. Returns

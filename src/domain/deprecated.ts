@@ -256,6 +256,10 @@ export { /** @deprecated */ findClusterServiceAccount as serviceAccount } from '
 // Earlier releases also exported the selectors from `#domain`. In new code, import them from `#domain/selectors`.
 
 export {
+  /** @deprecated Import it from `#kernel`. */
+  DAY_MS,
+} from '#kernel';
+export {
   /** @deprecated Use `getRepairDays`. */
   REPAIR_DAYS,
 } from './production/repair-tickets.ts';

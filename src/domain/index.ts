@@ -292,7 +292,6 @@ export {
 // A year in production
 
 export {
-  DAY_MS,
   FINALE,
   findMaintenanceWindow,
   QUARTER_MS,

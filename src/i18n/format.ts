@@ -1,9 +1,5 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#kernel/time';
 import { currentLanguage, t } from './instance.ts';
-
-const SECOND_MS = 1000;
-const MINUTE_MS = 60 * SECOND_MS;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 
 /** Formats milliseconds since midnight as a time of day, such as `09:42:17`. Wraps every 24 hours. */
 export function formatClock(sinceMidnightMs: number): string {

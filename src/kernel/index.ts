@@ -19,4 +19,15 @@ export {
   stepChart,
   toStatePath,
 } from './statechart-host.ts';
-export { addDelay, hours, minutes, ms, type SimTime, seconds } from './time.ts';
+export {
+  addDelay,
+  DAY_MS,
+  HOUR_MS,
+  hours,
+  MINUTE_MS,
+  minutes,
+  ms,
+  SECOND_MS,
+  type SimTime,
+  seconds,
+} from './time.ts';

@@ -1,3 +1,8 @@
+export const SECOND_MS = 1000;
+export const MINUTE_MS = 60 * SECOND_MS;
+export const HOUR_MS = 60 * MINUTE_MS;
+export const DAY_MS = (24 * HOUR_MS) as SimTime;
+
 declare const simTime: unique symbol;
 
 /** Simulated time in whole milliseconds since the level started. The engine uses no other clock. */
@@ -12,17 +17,17 @@ export function ms(value: number): SimTime {
 
 /** Converts seconds to SimTime. */
 export function seconds(value: number): SimTime {
-  return ms(value * 1_000);
+  return ms(value * SECOND_MS);
 }
 
 /** Converts minutes to SimTime. */
 export function minutes(value: number): SimTime {
-  return ms(value * 60_000);
+  return ms(value * MINUTE_MS);
 }
 
 /** Converts hours to SimTime. */
 export function hours(value: number): SimTime {
-  return ms(value * 3_600_000);
+  return ms(value * HOUR_MS);
 }
 
 /** Returns the time `delay` milliseconds after `at`. */

@@ -1,3 +1,5 @@
+import { DAY_MS } from '#kernel';
+
 /** Matches a duration such as `90s`, `20m`, `1h30m` or `500ms`. */
 export const durationPattern = /^(?=\d)(?:(\d+)h)?(?:(\d+)m(?!s))?(?:(\d+)s)?(?:(\d+)ms)?$/;
 /** Matches a 24-hour time such as `09:00`. */
@@ -43,7 +45,7 @@ export const weekdays = [
 
 /** Returns the milliseconds from the start of Monday to the start of `day`. */
 export function weekdayOffsetMs(day: (typeof weekdays)[number]): number {
-  return weekdays.indexOf(day) * 86_400_000;
+  return weekdays.indexOf(day) * DAY_MS;
 }
 
 /** Converts a string that matches `sizePattern` to megabytes. */

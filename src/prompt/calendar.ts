@@ -1,6 +1,6 @@
+import { DAY_MS } from '#kernel';
 import type { PipedTextFormatter } from './prompt-types.ts';
 
-const DAY_MS = 86_400_000;
 /** Day 0 of the simulation is March 7, which is this many days after January 1. */
 export const DAY_ZERO_OFFSET = 65;
 

@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { DAY_MS } from '#kernel';
 import { timeOfDayPattern } from '#levels';
 
 /** Matches a scenario time span such as `2.4s`, `10m`, `1.5h`, `250ms` or `2d`. */
 const timeSpanPattern = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/;
 
-const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: DAY_MS };
 
 /** Converts a string that matches `timeSpanPattern` to whole milliseconds. */
 export function timeSpanToMs(text: string): number {

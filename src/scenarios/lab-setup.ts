@@ -14,16 +14,16 @@ import {
   type WorldSetup,
 } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 import { timeOfDayToMs } from '#levels';
 import type { InitialState } from './given-schema.ts';
 import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';
 import { assignRackPositions, labShelf, labSpares, placeholderPlacement } from './lab-racks.ts';
 
-const dayMs = 86_400_000;
 /** The time at which building the lab begins. It is negative so that the scenario starts at time 0. */
 export const LAB_BUILD_START_MS = -6 * 3_600_000;
 /** The lab's time limit, which is longer than any scenario. */
-const deadlineMs = 400 * dayMs;
+const deadlineMs = 400 * DAY_MS;
 
 /** The stages of preparing Active Directory for Exchange (E-39b). */
 const preparedParts = {

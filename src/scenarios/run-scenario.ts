@@ -1,5 +1,6 @@
 import { type DomainEvent, deviceId, type Reason, type ReasonCode } from '#domain';
 import { deviceOperatingStatus, eventsSinceRunStart } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 import { timeOfDayToMs } from '#levels';
 import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
@@ -58,7 +59,6 @@ export interface ScenarioResult {
 }
 
 const RECENT_EVENT_COUNT = 10;
-const dayMs = 86_400_000;
 
 /** Runs a scenario in a new lab, or in a copy of `built`, and stops at the first step that fails. */
 export function runScenario(
@@ -381,8 +381,8 @@ class StepRunner {
   }
 
   #msUntil(clock: string): number {
-    const now = (this.#world.startsAtMs + this.#world.now) % dayMs;
-    return (timeOfDayToMs(clock) - now + dayMs) % dayMs || dayMs; // Always the next occurrence, never now.
+    const now = (this.#world.startsAtMs + this.#world.now) % DAY_MS;
+    return (timeOfDayToMs(clock) - now + DAY_MS) % DAY_MS || DAY_MS; // Always the next occurrence, never now.
   }
 }
 

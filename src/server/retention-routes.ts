@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { classRoutes } from '#api';
-import { DAY_MS, isExpiring } from '#classroom';
+import { isExpiring } from '#classroom';
+import { DAY_MS } from '#kernel';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
 import { addRoute } from './add-route.ts';
 import { toClassRecord } from './class-format.ts';

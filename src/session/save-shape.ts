@@ -1,4 +1,4 @@
-import { isRecord } from '#kernel';
+import { DAY_MS, isRecord } from '#kernel';
 import type { SaveError, SaveFile } from './session-types.ts';
 
 type Check = (value: unknown) => boolean;
@@ -11,8 +11,8 @@ export const isActor: Check = (value) =>
   typeof value === 'string' && /^(?:trainee:.{1,64}|script|tutorial|instructor)$/.test(value);
 
 /** Limits a save to 30 simulated days, or to a year if its level lasts longer, so that every replay ends. */
-const MAX_RUN_MS = 30 * 24 * 3_600_000;
-const MAX_LONG_RUN_MS = 366 * 24 * 3_600_000;
+const MAX_RUN_MS = 30 * DAY_MS;
+const MAX_LONG_RUN_MS = 366 * DAY_MS;
 const isTimestamp: Check = (value) => isCount(value) && (value as number) <= MAX_LONG_RUN_MS;
 
 type Fields = Readonly<Record<string, readonly [Check, string]>>;

@@ -24,7 +24,7 @@ beforeAll(async () => {
 }, LONG_TIMEOUTS.build);
 afterAll(() => next.remove());
 
-/** CI opens the newest and the oldest profile. */
+/** The sample has the newest and the oldest profile. */
 const tested = releases.filter(
   (release) => isFullSweep() || [releases[0], releases.at(-1)].includes(release),
 );

@@ -1,5 +1,6 @@
 import { expect, inject, it } from 'vitest';
-import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
+import { QUARTER_MS, YEAR_MS } from '#domain';
+import { DAY_MS } from '#kernel';
 import { forkAtReview, playYear, scriptedOperator, toYearLevelId } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';

@@ -1,11 +1,9 @@
 import type { World } from '#domain';
 import { countAllAffectedUsers, lostUserMs } from '#domain/selectors';
-import { ms, type SimTime } from '#kernel';
+import { DAY_MS, ms, type SimTime } from '#kernel';
 import { type Cost, costRow } from './baseline.ts';
 import type { Measurement } from './measure.ts';
 
-/** The length of a simulated day. */
-export const DAY_MS = 24 * 3_600_000;
 /** At 10x speed, the game advances an idle clock in steps of one simulated second. */
 const TICK_MS = 1_000;
 

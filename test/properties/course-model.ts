@@ -1,16 +1,9 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import {
-  type Adjustment,
-  DAY_MS,
-  getRunSeed,
-  gradingRules,
-  type PlannedLab,
-  type SavedDeskState,
-} from '#classroom';
+import { type Adjustment, getRunSeed, gradingRules, type PlannedLab, type SavedDeskState } from '#classroom';
 import { QUARTER_MS, YEAR_MS } from '#domain';
 import { gradeLab } from '#exam';
-import { ms } from '#kernel';
+import { DAY_MS, ms } from '#kernel';
 import { createSession, getLevelActivity, playYear, scriptedOperator, toYearLevelId } from '#session';
 import { updateActivity } from '../../src/server/store/class-rows.ts';
 import type { VerifierProcess } from '../../src/server/verifier/verifier-process.ts';

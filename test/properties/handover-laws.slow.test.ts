@@ -13,7 +13,7 @@ import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { isFullSweep } from '../support/sample.ts';
 
-/** In CI, each weakness is introduced in the first of these levels that allows it. */
+/** In the sample, each weakness is introduced in the first of these levels that allows it. */
 const SAMPLE = [
   '48-shared-disk',
   '50-webmail-tickets',

@@ -1,9 +1,10 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import readXlsxFile from 'read-excel-file/universal';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { DAY_MS, type Gradebook } from '#classroom';
+import type { Gradebook } from '#classroom';
 import type { Command } from '#domain';
 import { type CandidatePaperReview, type ExamSessionOverview, gradeRun, type HostedExamResult } from '#exam';
+import { DAY_MS } from '#kernel';
 import { createSession, type SaveFile } from '#session';
 import { readArchive } from '../../src/app/classroom/instructor/retention/read-archive.ts';
 import { replaySeatAttempt } from '../../src/app/classroom/instructor/seat-runs.ts';

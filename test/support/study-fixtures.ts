@@ -1,7 +1,6 @@
 import type { ExamQuestion } from '#exam';
 import { type AnswerHistory, parseAnswerHistory } from '../../src/app/platform/progress/answer-history.ts';
 
-export const DAY_MS = 86_400_000;
 export const START = Date.UTC(2026, 0, 1);
 export const emptyHistory: AnswerHistory = parseAnswerHistory(undefined);
 

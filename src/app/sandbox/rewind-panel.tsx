@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import type { World } from '#domain';
 import { t as anyText, translate } from '#i18n';
-import { ms } from '#kernel';
+import { ms, SECOND_MS } from '#kernel';
 import type { Game } from '../game/game.ts';
 import { listSandboxActions } from '../game/undo-history.ts';
 import { showNotice } from '../play/messages/notices.ts';
@@ -13,7 +13,6 @@ import { ActionButton } from '../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../shell/controls/dialog.tsx';
 import { RangeInput } from '../shell/controls/input.tsx';
 
-const SECOND_MS = 1000;
 const STEP_BACK_SECONDS = 10;
 
 const formatTime = (world: World, at: number): string =>

@@ -1,7 +1,6 @@
 import { commandNameKey, describeResourceFailure } from '#content';
 import {
   type ChangeKind,
-  DAY_MS,
   type IncidentStatus,
   isRepairLate,
   listYearIncidents,
@@ -11,7 +10,7 @@ import {
 } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
 import { t, translate } from '#i18n';
-import { hours } from '#kernel';
+import { DAY_MS, hours } from '#kernel';
 import { createOriginFinder, listYearStory, type OutageOrigin, type StoryItem } from '#session';
 import type { StatusTone } from '../shell/tone.tsx';
 import { describeRedundancy, findConsequence, wasPresentAt } from './consequences.ts';

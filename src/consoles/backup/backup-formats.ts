@@ -2,9 +2,8 @@ import type { TFunction } from 'i18next';
 import { toCalendarDate } from '#content';
 import type { World } from '#domain';
 import { currentLanguage, formatClock, formatDuration } from '#i18n';
+import { DAY_MS } from '#kernel/time';
 import { formatDate } from '../shared/calendar.ts';
-
-const DAY_MS = 86_400_000;
 
 /** The days of the week, where 0 is Monday. */
 export const weekdayIndexes: readonly number[] = [0, 1, 2, 3, 4, 5, 6];

@@ -1,4 +1,5 @@
 import type { WindowsEvent, WindowsEventLevel } from '#domain/selectors';
+import { DAY_MS, SECOND_MS } from '#kernel/time';
 
 /** The event types, in the order of the filter's check boxes. */
 export const eventLevels = [
@@ -48,9 +49,6 @@ export interface TimeRangeBound {
 
 /** A validation error in the filter form. */
 export type FilterFormError = 'eventId' | 'from' | 'to' | 'order' | 'levels';
-
-const DAY_MS = 86_400_000;
-const SECOND_MS = 1000;
 
 export function isFilterActive(filter: EventFilter): boolean {
   const { source, eventId, from, to } = filter;

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
 import { currentLanguage } from '#i18n';
+import { DAY_MS } from '#kernel/time';
 import { Button, CheckBox, Dialog, GroupBox, Select, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import { createDraft, useDraft } from '../shared/draft.ts';
@@ -27,7 +28,6 @@ export interface FilterDialogProps {
   readonly onClose: () => void;
 }
 
-const DAY_MS = 86_400_000;
 const ALL = 'all';
 
 /** The dialog for filtering events by type, source, event ID and time. */

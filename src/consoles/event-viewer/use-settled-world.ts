@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { World } from '#domain';
+import { HOUR_MS } from '#kernel/time';
 
-const HOUR_MS = 3_600_000;
 /** A skip has ended if the simulated hour stays the same for this much real time. */
 const SETTLE_MS = 300;
 

@@ -11,14 +11,13 @@ import {
   repeatIntervals,
 } from '#domain/selectors';
 import { formatDuration } from '#i18n';
+import { DAY_MS } from '#kernel/time';
 import { NumberField, RadioGroup, Select, TextField } from '#ui';
 import { CommandDialog } from '../shared/command-dialogs.tsx';
 import { useDraft } from '../shared/draft.ts';
 import { ValidationMessages } from '../shared/license-page.tsx';
 import { formatDateAndTime, formatTimeOfDay } from './formatters.ts';
 import type { GoExchangeDialogProps } from './menus.ts';
-
-const DAY_MS = 86_400_000;
 
 /** Creates a job that runs a script on one or all stores of the designated virtual server (GX-5). */
 export function NewJobDialog(

@@ -1,10 +1,9 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceId, ServiceRow } from '#domain/selectors';
+import { MINUTE_MS } from '#kernel/time';
 import { ListBox, PasswordField, RadioGroup, Select, TextField } from '#ui';
 import { formatLogOnAccount } from './service-texts.ts';
-
-const MINUTE_MS = 60_000;
 
 /** The entries on the Log On tab. `isSaved` is true from Apply until the next edit. */
 export interface PasswordDraft {

@@ -1,8 +1,8 @@
+import { DAY_MS } from '#kernel';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { toStorePath } from '../exchange/databases/backups.ts';
 import { storesOf } from '../exchange/stores.ts';
-import { DAY_MS } from './calendar.ts';
 import { getYear } from './year-state.ts';
 
 /** The time from one successful backup of a virtual server's store until the next, or until now. */

@@ -1,6 +1,5 @@
-import { hours } from '#kernel';
+import { DAY_MS, hours } from '#kernel';
 
-export const DAY_MS = hours(24);
 export const WEEK_MS = 7 * DAY_MS;
 export const WEEKS_PER_QUARTER = 13;
 export const QUARTERS = 4;

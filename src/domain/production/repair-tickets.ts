@@ -1,8 +1,8 @@
 import type { QueuedEvent } from '#kernel';
+import { DAY_MS } from '#kernel';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findPart } from '../repair/slots.ts';
-import { DAY_MS } from './calendar.ts';
 import { type IncidentStatus, listYearIncidents } from './incident-status.ts';
 import type { YearPlan } from './world.ts';
 import { getYear } from './year-state.ts';

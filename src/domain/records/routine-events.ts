@@ -1,4 +1,4 @@
-import { drawRandomBetween, hours, ms, type SimTime } from '#kernel';
+import { DAY_MS, drawRandomBetween, ms, type SimTime } from '#kernel';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
@@ -40,9 +40,8 @@ export const routineEventDefinitions = [
   { eventId: 224, source: 'ESE', ...store, minute: [1371, 1372] },
 ] as const satisfies readonly RoutineEventDefinition[];
 
-const DAY = hours(24);
 /** The minimum history length for routine events. A shorter history represents a newly built cluster. */
-const MIN_HISTORY_MS = 5 * DAY;
+const MIN_HISTORY_MS = 5 * DAY_MS;
 
 /** Whether the event history starts early enough for the logs to include routine events. */
 export const hasHistoryForRoutineEvents = ({ events }: World): boolean =>
@@ -70,10 +69,10 @@ export function generateRoutineEvents(
 ): readonly RoutineEvent[] {
   if (!hasHistoryForRoutineEvents(world)) return [];
   const first = world.events[0]?.at ?? 0;
-  const midnight = first - ((((world.startsAtMs + first) % DAY) + DAY) % DAY);
+  const midnight = first - ((((world.startsAtMs + first) % DAY_MS) + DAY_MS) % DAY_MS);
   const hostedEvsAt = createEvsHostingCheck(world, node.name);
   const found: RoutineEvent[] = [];
-  for (let day = 0; midnight + day * DAY <= world.now; day++)
+  for (let day = 0; midnight + day * DAY_MS <= world.now; day++)
     for (const routine of routineEventDefinitions as readonly RoutineEventDefinition[]) {
       const { eventId, source, log, level, minute, every, byMail } = routine;
       const stream = `routine:${node.name}:${eventId}:${day}`;
@@ -82,7 +81,7 @@ export function generateRoutineEvents(
       const [low, high] = minute;
       const second =
         low === high ? low * 60 : drawRandomBetween(state, world.seed, stream, low * 60, high * 60).value;
-      const at = ms(midnight + day * DAY + second * 1000);
+      const at = ms(midnight + day * DAY_MS + second * 1000);
       const since = spans.find(([from, to]) => from <= at && at < to)?.[0];
       if (since === undefined || at > world.now || (byMail === true && !hostedEvsAt(at))) continue;
       const params = {

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '#kernel';
 import { applyExamAction, type ExamAction, type ExamAttempt } from '../exam-attempt.ts';
 import { type Exam, getTimeLimitMs } from '../exam-schema.ts';
 
@@ -29,8 +30,6 @@ export interface ExamSchedule {
 export interface ExamScheduleHistory extends ExamSchedule {
   readonly pastSchedules?: readonly (ExamSchedule & { readonly replacedAt: number })[];
 }
-
-const MINUTE_MS = 60_000;
 
 /**
  * Returns a candidate's deadline and total extra time. A schedule change never resumes an exam that had

@@ -1,10 +1,11 @@
 import type { ExchangeVirtualServer, StorageGroup } from '#domain';
 import type { DataFile, StoreWithStorageGroup } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 
 export const BYTES_PER_MIB = 1_048_576;
 
 /** The timestamp of everything that was created before the simulation began: 30 days earlier [SIM]. */
-export const INSTALLED_AT = -30 * 86_400_000;
+export const INSTALLED_AT = -30 * DAY_MS;
 
 /** The part of a virtual server's data that a file represents. */
 export type FileOrigin = { readonly evs: ExchangeVirtualServer } & (

@@ -9,6 +9,7 @@ import {
   localAdministratorsGroup,
   sameName,
 } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 import { formatTimestamp } from '../calendar.ts';
 import { findDirectoryError, getLogonServerName } from '../directory/connection.ts';
 import { INSTALLED_AT } from '../files/simulated-file.ts';
@@ -25,7 +26,7 @@ import { stripQuotes } from '../tokens.ts';
 import { netErrorLines, netErrorResponse } from './net-service.ts';
 
 /** The default maximum password age of a domain: 42 days. */
-const MAX_PASSWORD_AGE_MS = 42 * 86_400_000;
+const MAX_PASSWORD_AGE_MS = 42 * DAY_MS;
 
 /** Each server has one local account. */
 const localAdministrator = {

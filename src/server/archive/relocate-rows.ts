@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
-import { DAY_MS, getExpiryTime, getLevelStorageKey, gradingRules, MAX_RETENTION_DAYS } from '#classroom';
-import { serializeCanonical } from '#kernel';
+import { getExpiryTime, getLevelStorageKey, gradingRules, MAX_RETENTION_DAYS } from '#classroom';
+import { DAY_MS, serializeCanonical } from '#kernel';
 import { fromClassRecord, toClassRecord } from '../class-format.ts';
 import { type AnyClass, withExpiry } from '../class-kinds.ts';
 import { mapInSlices, yieldIfBusy } from '../event-loop.ts';

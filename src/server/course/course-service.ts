@@ -1,7 +1,6 @@
 import {
   type ActivitySettings,
   type ActivityUpdate,
-  DAY_MS,
   type GradingRule,
   getCutoff,
   getLatestDeletionTime,
@@ -9,6 +8,7 @@ import {
   type NewCourseRequest,
   type PlannedActivity,
 } from '#classroom';
+import { DAY_MS } from '#kernel';
 import { type Activity, type AnyClass, type Course, listClassIds, withExpiry } from '../class-kinds.ts';
 import { deriveClassId, getOrCreateClass, withParent } from '../new-class.ts';
 import { HttpError } from '../requests.ts';

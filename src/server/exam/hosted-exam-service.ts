@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
 import type { Seat } from '#classroom';
-import { DAY_MS } from '#classroom';
 import {
   applyExamActions,
   applyExtensions,
@@ -20,6 +19,7 @@ import {
   type StoredExamSettings,
   type TimedExamAction,
 } from '#exam';
+import { DAY_MS } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import type { ExamSession, SeatIn } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';

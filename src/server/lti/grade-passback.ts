@@ -1,4 +1,5 @@
 import { type DeliveryProblem, getLabActivity } from '#classroom';
+import { DAY_MS } from '#kernel';
 import { isLabSeat } from '../class-kinds.ts';
 import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
@@ -24,7 +25,7 @@ const UNPROCESSABLE = 422;
  * The delays before resending a rejected grade. Some rejections are temporary, such as an unpublished
  * assignment. After these retries, only a launch, a new result or the instructor triggers another.
  */
-const REJECTION_RETRY_MS = [5000, 600_000, 86_400_000];
+const REJECTION_RETRY_MS = [5000, 600_000, DAY_MS];
 const NEVER = Number.MAX_SAFE_INTEGER;
 const UNREGISTERED: DeliveryProblem = { kind: 'unregistered', detail: '' };
 

@@ -1,4 +1,5 @@
-import { DAY_MS, type GradingRule, gradingRules } from '#classroom';
+import { type GradingRule, gradingRules } from '#classroom';
+import { DAY_MS } from '#kernel';
 import { toChallengeId } from '#session';
 import type { Activity, ClassLabDefinition, ExamDefinition } from '../class-kinds.ts';
 import { draftRequestedLab } from '../draft-level.ts';

@@ -1,9 +1,7 @@
 import type { Command, WorldSetup } from '#domain';
 import { partKinds } from '#domain/selectors';
-import { hours } from '#kernel';
+import { DAY_MS, hours } from '#kernel';
 import { type CompiledLevel, type CompiledScriptStep, consoleIds, levelHashOf } from '#levels';
-
-const DAY_MS = hours(24);
 
 /** The setup fields of a level in which nothing is planned and nothing must be achieved. */
 export const freePlayGoal = {

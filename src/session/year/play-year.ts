@@ -1,7 +1,6 @@
 import {
   type Command,
   countInStock,
-  DAY_MS,
   findMaintenanceWindow,
   findOpenChange,
   getYear,
@@ -22,7 +21,7 @@ import {
   listRunningCopies,
   rows,
 } from '#domain/selectors';
-import { hours, minutes, ms } from '#kernel';
+import { DAY_MS, hours, minutes, ms } from '#kernel';
 import { listOpenRisks } from '../open-risks.ts';
 import { hasOutage } from '../pace/automatic-pace.ts';
 import type { Session } from '../session-types.ts';

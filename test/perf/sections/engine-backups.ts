@@ -1,9 +1,9 @@
 import { advanceWorldTo, type World } from '#domain';
 import { getBackupState } from '#domain/selectors';
-import { ms } from '#kernel';
+import { DAY_MS, ms } from '#kernel';
 import { DatabaseLab } from '../../support/database-lab.ts';
 import { type BenchSection, type Measurement, measureCpuMs, median } from '../measure.ts';
-import { DAY_MS, playIdleDay } from '../simulated-day.ts';
+import { playIdleDay } from '../simulated-day.ts';
 
 const MONTH_DAYS = 30;
 const MONTHS = 10;

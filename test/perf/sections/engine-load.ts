@@ -1,5 +1,6 @@
 import { advanceWorldTo, type Command, type World } from '#domain';
 import { rows } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 import { measureCost } from '../baseline.ts';
 import {
   advanceTime,
@@ -10,7 +11,7 @@ import {
   timeRun,
 } from '../cluster-load.ts';
 import { type BenchSection, median } from '../measure.ts';
-import { DAY_MS, dayRows, playIdleDay } from '../simulated-day.ts';
+import { dayRows, playIdleDay } from '../simulated-day.ts';
 
 const ROUNDS = 3;
 const MINUTE_MS = 60_000;

@@ -1,6 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
-import { DAY_MS, YEAR_MS } from '#domain';
+import { YEAR_MS } from '#domain';
 import { WRAP_UP_MS } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 import { createSession, playYear, runScript, type SaveFile, scriptedOperator, toChallengeId } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { launchWithoutGpu, newPage, pageProblems } from '../../support/browser.ts';

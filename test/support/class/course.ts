@@ -9,8 +9,8 @@ import type {
   PlannedActivity,
   ProposedChange,
 } from '#classroom';
-import { DAY_MS } from '#classroom';
 import type { ScoreReport } from '#domain';
+import { DAY_MS } from '#kernel';
 import { pollUntil } from './crash-test.ts';
 import { DeskClient } from './desk-client.ts';
 import { InstructorClient } from './instructor-client.ts';

@@ -18,7 +18,7 @@ export const SERVER_SCREEN = '.kvm-panel, .c-popover';
 const SIZE_DEPENDENT_RULES = { runOnly: ['scrollable-region-focusable'] };
 const WITHOUT_CONTRAST = { rules: { 'color-contrast': { enabled: false } } };
 
-/** The sample of screens on which CI also runs the checks that rarely find a problem. */
+/** The sample of screens that also get the checks that rarely find a problem. */
 const FULL_CHECK_INTERVAL = 3;
 
 const getsFullCheck = (screen: string): boolean =>

@@ -7,7 +7,7 @@ import {
   gradeExam,
   type QuestionBank,
 } from '#exam';
-import { shuffled } from '#kernel';
+import { DAY_MS, shuffled } from '#kernel';
 import {
   type AnswerEvent,
   type AnswerHistory,
@@ -19,7 +19,7 @@ import {
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
 import { assessQuestion, assessReadiness } from '../../../src/app/platform/progress/readiness.ts';
 import { LABS_BY_PAGE } from '../../../src/app/platform/progress/topic-labs.ts';
-import { createQuestions, DAY_MS, emptyHistory, START } from '../../support/study-fixtures.ts';
+import { createQuestions, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const withPage = (index: number) => ({
   reference: { handbook: index < 15 ? 'quorum' : 'failback', facts: [] },

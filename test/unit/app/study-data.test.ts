@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { DAY_MS } from '#kernel';
 import { importStudyData } from '../../../src/app/platform/progress/import-study-data.ts';
 import { parseProgressFile } from '../../../src/app/platform/progress/parse-progress-file.ts';
 import { readStudyData } from '../../../src/app/platform/progress/progress-file.ts';
@@ -12,7 +13,7 @@ import { openSolvedTasks } from '../../../src/app/platform/progress/solved-tasks
 import { createInMemoryStore, type KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { openStudyStores, recordAnswers } from '../../../src/app/study/practice/study-stores.ts';
 import { readJsonFixture } from '../../released/fixtures.ts';
-import { createQuestions, DAY_MS, START } from '../../support/study-fixtures.ts';
+import { createQuestions, START } from '../../support/study-fixtures.ts';
 
 const items = createQuestions('run', 3);
 const released = readJsonFixture<{ practice: { cards: object } }>('10/browser.json').practice;

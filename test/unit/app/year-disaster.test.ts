@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
-import { type Command, DAY_MS, listYearLapses, type World } from '#domain';
+import { type Command, listYearLapses, type World } from '#domain';
 import { countAllAffectedUsers } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
-import { hours, ms } from '#kernel';
+import { DAY_MS, hours, ms } from '#kernel';
 import { playYear, type Session, scriptedOperator } from '#session';
 import { listRemarks } from '../../../src/app/year/customer-reaction.ts';
 import { listFindings, listRecoverySteps } from '../../../src/app/year/findings.ts';

@@ -6,13 +6,13 @@ import {
   ARCHIVE_LIMITS_MB,
   BYTES_PER_MB,
   type ClassRecord,
-  DAY_MS,
   type Gradebook,
   getCountedAttempt,
   getExpiryTime,
 } from '#classroom';
 import type { Command } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { ClassStore, createBackup, openPostgres, openSqlite, restoreBackup } from '#server';
 import { getDesignScores } from '#session';
 import { formatProductVersion } from '#version';

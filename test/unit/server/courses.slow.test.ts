@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlannedQuiz } from '#classroom';
 import { gradeLab } from '#exam';
+import { DAY_MS } from '#kernel';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
@@ -15,7 +16,6 @@ import {
 } from '../../support/class/test-server.ts';
 
 const LEVELS = ['00-first-five-minutes', '28-the-red-light'];
-const DAY_MS = 86_400_000;
 /** The reference solution of the case earns gold, and gives no diagnosis. */
 const SOLVED = 70;
 

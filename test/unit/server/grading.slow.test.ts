@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { SeatResponse } from '#api';
-import { DAY_MS, getRoundSeed } from '#classroom';
-import { ms } from '#kernel';
+import { getRoundSeed } from '#classroom';
+import { DAY_MS, ms } from '#kernel';
 import { instantiateLevel } from '#session';
 import { restoreLatestRun } from '../../../src/app/classroom/trainee/restore-seat-run.ts';
 import { CourseTrainee } from '../../support/class/course.ts';

@@ -1,7 +1,8 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { DAY_MS, type HistoryEntry } from '#classroom';
+import type { HistoryEntry } from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { ClassStore, openPostgres } from '#server';
 import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
 import { describeChange } from '../../../src/app/classroom/instructor/history/history-text.ts';

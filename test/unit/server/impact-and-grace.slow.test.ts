@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  type ActivityUpdate,
-  type AttemptResult,
-  DAY_MS,
-  type ProposedChange,
-  withTimelyReport,
-} from '#classroom';
+import { type ActivityUpdate, type AttemptResult, type ProposedChange, withTimelyReport } from '#classroom';
+import { DAY_MS } from '#kernel';
 import { reportAsItStands } from '#session';
 import { correctReportFor } from '../../support/cases.ts';
 import { CourseTrainee } from '../../support/class/course.ts';

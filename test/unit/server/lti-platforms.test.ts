@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { UndeliveredGrades } from '#classroom';
+import { DAY_MS } from '#kernel';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
 import { attemptWith, LTI_LEVEL, setUpLti as setUp } from '../../support/class/lti-server.ts';
 
 const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/';
 const TEACHER = [`${ROLE}membership#Instructor`];
-const DAY_MS = 86_400_000;
 
 describe('a launch', () => {
   it('gives seats to learners only', async () => {

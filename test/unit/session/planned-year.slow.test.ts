@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import {
   type ChangeKind,
   type Command,
-  DAY_MS,
   FINALE,
   findDelegableNode,
   findMaintenanceWindow,
@@ -16,7 +15,7 @@ import {
 } from '#domain';
 import { findResourceByName, isTechnicianBusy, listDeliveries } from '#domain/selectors';
 import { initI18n, loadTranslations, translate } from '#i18n';
-import { hours, minutes, ms } from '#kernel';
+import { DAY_MS, hours, minutes, ms } from '#kernel';
 import { carelessOperators, listOpenRisks, playYear, type Session, scriptedOperator } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listRemarks } from '../../../src/app/year/customer-reaction.ts';

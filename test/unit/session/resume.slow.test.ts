@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
-import { exhaust, minutes, ms, serializeCanonical } from '#kernel';
+import { QUARTER_MS, YEAR_MS } from '#domain';
+import { DAY_MS, exhaust, minutes, ms, serializeCanonical } from '#kernel';
 import {
   analyzeRunStepwise,
   createSession,

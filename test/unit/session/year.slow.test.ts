@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { translateEnglish } from '#courseware/translate';
 import {
   type Command,
-  DAY_MS,
   findMaintenanceWindow,
   findOpenChange,
   getYear,
@@ -17,7 +16,7 @@ import {
 } from '#domain';
 import { findEvsByName, listRaidDisks, rows } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
-import { hours, minutes, ms } from '#kernel';
+import { DAY_MS, hours, minutes, ms } from '#kernel';
 import {
   buildYear,
   createPacer,

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -16,7 +17,7 @@ import { CourseLink } from './course-link.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** A course activity without a due date closes when the course expires, so only a near deadline is shown. */
-const DAY_MS = 24 * 3_600_000;
+const NEAR_DEADLINE_MS = DAY_MS;
 
 /** Shows a hosted exam's rules, and enables the start button when the session opens. */
 export function Lobby({ client }: { readonly client: HostedExamClient }) {
@@ -76,7 +77,7 @@ function Rules({ client }: { readonly client: HostedExamClient }) {
   const { facts, now } = useStore(client.record);
   const formatTime = useDateTimeFormatter();
   const { exam, until, name, coursePin } = facts;
-  const isOpenEnded = coursePin !== undefined && until - now.clock > DAY_MS;
+  const isOpenEnded = coursePin !== undefined && until - now.clock > NEAR_DEADLINE_MS;
   const extraMinutes = now.extraMinutes + (now.session?.sharedExtraMinutes ?? 0);
   return (
     <ul>

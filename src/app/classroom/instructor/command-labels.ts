@@ -3,6 +3,7 @@ import type { InstructorCommand } from '#classroom';
 import { describeCommand, faultTargetName } from '#content';
 import type { FaultTarget } from '#domain';
 import { t as anyText, formatNumber, translate } from '#i18n';
+import { MINUTE_MS } from '#kernel';
 import { formatPartTitle } from '../../shell/part-title.ts';
 
 /** Returns a fault target's name as it appears in the rack room. */
@@ -19,11 +20,9 @@ export function faultTargetLabel(target: FaultTarget, t: TFunction<'class'>): st
   );
 }
 
-const MS_PER_MINUTE = 60_000;
-
 /** Describes when an instructor command is scheduled to run. */
 export function formatCommandTime({ at }: InstructorCommand, t: TFunction<'class'>): string {
-  return at === null ? t('plan.atOnce') : t('plan.at', { minute: formatNumber(at / MS_PER_MINUTE) });
+  return at === null ? t('plan.atOnce') : t('plan.at', { minute: formatNumber(at / MINUTE_MS) });
 }
 
 /** Returns a localized description of an instructor command. */

@@ -5,7 +5,7 @@ import type { InjectableFault, InstructorCommandBody } from '#classroom';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
 import { canLoseMail } from '#domain/selectors';
 import { t as anyText } from '#i18n';
-import { serializeCanonical } from '#kernel';
+import { MINUTE_MS, serializeCanonical } from '#kernel';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
@@ -18,7 +18,6 @@ import { Form } from '../../shell/controls/form.tsx';
 import { faultTargetLabel } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
 
-const MS_PER_MINUTE = 60_000;
 const MAX_NAMES = 12;
 const POLL_MS = 3000;
 const TIMINGS = ['now', 'at'] as const;
@@ -71,7 +70,7 @@ export function InjectFaultDialog(props: {
     const isRepair = form.has('repair');
     const { fault, target } = chosen;
     props.onInject({
-      at: timing === 'at' ? Math.round(minute * MS_PER_MINUTE) : null,
+      at: timing === 'at' ? Math.round(minute * MINUTE_MS) : null,
       do: { type: isRepair ? 'healFault' : 'injectFault', fault, target },
     });
   };

@@ -5,9 +5,8 @@ import {
   type InstructorCommand,
 } from '#classroom';
 import type { FaultKind, FaultTarget } from '#domain';
+import { MINUTE_MS } from '#kernel';
 import { CREATED_WITH } from '#version';
-
-const MS_PER_MINUTE = 60_000;
 
 /** A message or fault in a lesson plan, with the minute at which it occurs. */
 export type LessonStep =
@@ -26,7 +25,7 @@ export function commandsToLessonSteps(
   return commands.flatMap((order): readonly LessonStep[] => {
     const { n, do: command, say } = order;
     if (withdrawn.has(n)) return [];
-    const minute = Math.round((getCommandSimulatedTime(order, commands, timing) / MS_PER_MINUTE) * 100) / 100;
+    const minute = Math.round((getCommandSimulatedTime(order, commands, timing) / MINUTE_MS) * 100) / 100;
     const messages = say === undefined ? [] : [{ minute, say }];
     if (command?.type !== 'injectFault') return messages;
     return [...messages, { minute, fault: command.fault, target: command.target }];

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { createTextLineSchema, type InstructorCommandBody, MAX_TEXT_LENGTH } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
-import { isRecord } from '#kernel';
+import { isRecord, MINUTE_MS } from '#kernel';
 import {
   type CompiledLevel,
   durationPattern,
@@ -24,7 +24,6 @@ export interface LessonParseResult {
   readonly warnings: readonly LevelError[];
 }
 
-const MS_PER_MINUTE = 60_000;
 const MAX_STEPS = 500;
 
 const listSchema = z.array(z.unknown()).check(z.maxLength(MAX_STEPS));
@@ -66,7 +65,7 @@ function readStep(
   const step = parseWithSchema(stepSchema, value, path, errors);
   if (step === null) return [];
   const { minute, say, fault, target } = step;
-  const schedule = { to: 'all', at: Math.round(minute * MS_PER_MINUTE) } as const;
+  const schedule = { to: 'all', at: Math.round(minute * MINUTE_MS) } as const;
   const messages = say === undefined ? [] : [{ ...schedule, say }];
   if (say !== undefined && !messageSchema.safeParse(say).success)
     errors.add([...path, 'say'], 'value.singleLine');

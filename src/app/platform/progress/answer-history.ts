@@ -6,7 +6,7 @@ import {
   isCorrectAnswer,
   listWithdrawnTasks,
 } from '#exam';
-import { isRecord } from '#kernel';
+import { DAY_MS, isRecord } from '#kernel';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 
@@ -79,7 +79,7 @@ export function listAnswerEvents({ questions, exams }: AnswerHistory, id: string
 }
 
 /** Clocks on different computers can disagree by this much. */
-const CLOCK_TOLERANCE_MS = 86_400_000;
+const CLOCK_TOLERANCE_MS = DAY_MS;
 
 /** Removes entries from the future, which would otherwise always count as the latest evidence. */
 export function dropFutureEntries({ questions, exams }: AnswerHistory, now: number): AnswerHistory {

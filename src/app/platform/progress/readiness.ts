@@ -1,5 +1,6 @@
 import type { LevelIndexEntry } from 'virtual:levels';
 import type { Exam, ExamObjective, ExamQuestion, QuestionBank } from '#exam';
+import { DAY_MS } from '#kernel';
 import {
   type AnswerEvent,
   type AnswerHistory,
@@ -23,7 +24,6 @@ export const READINESS_RULES = {
   strongCoverage: 0.5,
 } as const;
 
-const DAY_MS = 86_400_000;
 const RECALL_CREDIT = 0.5;
 /** The exam grade of a lab with a bronze medal. */
 const COMPLETED_LAB_GRADE = 70;

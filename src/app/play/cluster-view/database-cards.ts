@@ -1,14 +1,13 @@
 import type { DatabaseJobView, LogDiskView, ServerDatabasesView, StoreProblemView } from '#cluster-view';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#kernel';
 import type { WallTone } from '#rack/model';
 import type { ObjectCard } from './cards.ts';
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
 /** A server without a backup for this long has missed two nights. */
 const STALE_BACKUP_MS = 50 * HOUR_MS;
 /** A disk that fills up within this time needs attention before the next working day. */
-const FULL_SOON_MS = 24 * HOUR_MS;
+const FULL_SOON_MS = DAY_MS;
 /** The share of used space at which Windows warns (H-16). */
 const NEARLY_FULL = 0.9;
 

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { downtimeKindMessageKey } from '#content';
 import type { World } from '#domain';
 import { formatDuration, formatNumber, translate } from '#i18n';
+import { MINUTE_MS } from '#kernel';
 import {
   laneSymbols,
   listPhases,
@@ -15,7 +16,6 @@ import { axisTicks, placeLabels, TIMELINE_HEIGHTS, thinMarks } from './timeline-
 import { formatRunTime } from './timeline-text.ts';
 
 const TICK_GAP_REM = 7.5;
-const MINUTE_MS = 60_000;
 const LABEL_REM = 0.8125;
 
 /** The conversions between the run's time, text and pixels. */

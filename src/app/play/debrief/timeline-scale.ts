@@ -1,4 +1,5 @@
 import type { DomainEventType } from '#domain';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#kernel';
 import type { MarkTone, TimelineLaneId, TimelineMark, TimelineNote } from './timeline-model.ts';
 
 /** Heights of the timeline's parts in rem, so that they grow with the text. */
@@ -11,13 +12,9 @@ export const TIMELINE_HEIGHTS = {
   label: 1.1,
 } as const;
 
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
 const STEPS = [
-  ...[SECOND, MINUTE].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((count) => count * unit)),
-  ...[1, 2, 4, 6, 12].map((count) => count * HOUR),
+  ...[SECOND_MS, MINUTE_MS].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((count) => count * unit)),
+  ...[1, 2, 4, 6, 12].map((count) => count * HOUR_MS),
 ];
 
 /** Returns round tick times that are at least `gapPx` apart. `originMs` is the time of day at time 0. */
@@ -28,7 +25,7 @@ export function axisTicks(
   originMs: number,
 ): readonly number[] {
   const minStep = ((toMs - fromMs) * gapPx) / Math.max(1, widthPx);
-  const step = STEPS.find((one) => one >= minStep) ?? Math.ceil(minStep / DAY) * DAY;
+  const step = STEPS.find((one) => one >= minStep) ?? Math.ceil(minStep / DAY_MS) * DAY_MS;
   const ticks: number[] = [];
   for (let at = Math.ceil((fromMs + originMs) / step) * step - originMs; at <= toMs; at += step)
     ticks.push(at);

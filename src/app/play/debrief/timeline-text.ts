@@ -1,9 +1,8 @@
 import type { World } from '#domain';
 import { formatDuration, formatNumber, t } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import type { Outage } from './timeline-model.ts';
-
-const DAY_MS = 86_400_000;
 
 /** Formats a time of day. In a run that lasted longer than a day, it includes the number of the day. */
 export function formatRunTime(world: World, at: number, hasSeconds = true): string {

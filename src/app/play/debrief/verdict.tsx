@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
@@ -79,7 +80,6 @@ function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }
 
 /** The share of the service period that the company's 99.9% target allows as downtime. */
 const DOWNTIME_BUDGET = 0.001;
-const DAY_MS = 86_400_000;
 
 /** Draws each downtime account against its par, and states how much of the downtime budget the run used. */
 export function DowntimeCard({

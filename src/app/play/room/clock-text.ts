@@ -1,7 +1,7 @@
 import type { World } from '#domain';
 import { formatClock } from '#i18n';
+import { DAY_MS } from '#kernel';
 
-const DAY_MS = 86_400_000;
 const weekdays = ['0', '1', '2', '3', '4', '5', '6'] as const;
 
 /** Returns the weekday's key in `common:weekday`, where 0 is Monday. */

@@ -15,17 +15,16 @@ import {
   listIncidentComponents,
   rows,
 } from '#domain/selectors';
-import { ms } from '#kernel';
+import { DAY_MS, MINUTE_MS, ms } from '#kernel';
 import type { Session } from '#session';
 import { findLogEntry } from '#session';
 import { type ActiveFault, isFaultPresent, listActiveFaults } from '../faults/active-faults.ts';
 import { findFaultClues } from './fault-clues.ts';
 
-const MINUTE_MS = 60_000;
 /** The time between the present and the start of the lab, in which the latest fault shows its symptoms. */
 export const SETTLE_MS = 20 * MINUTE_MS;
 /** A level cannot start during an operation. This limits the wait for one, such as a long database repair. */
-const MAX_SETTLE_MS = 24 * 60 * MINUTE_MS;
+const MAX_SETTLE_MS = DAY_MS;
 
 /** A fault that trainees can diagnose and repair. */
 export interface LabCause {

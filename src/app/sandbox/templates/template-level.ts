@@ -1,5 +1,6 @@
 import { defaultTiming, type WorldSetup } from '#domain';
 import { exchangePrerequisiteComponents, windowsEditions } from '#domain/selectors';
+import { HOUR_MS } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   createDomainSetup,
@@ -17,7 +18,6 @@ import { listDevices, type SandboxTemplate, sandboxTemplates } from './catalog.t
 import { createCables, createDevices, fullShelf, LOG_DISK_MB } from './hardware.ts';
 import { listSetupCommands } from './setup-commands.ts';
 
-const HOUR_MS = 3_600_000;
 const USERS_PER_EVS = 300;
 
 /** Every run of a template uses the same seed, so that a demonstration can be rehearsed. */

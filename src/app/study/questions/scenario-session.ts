@@ -1,5 +1,5 @@
 import { type Command, simVersion } from '#domain';
-import { type CommandLogEntry, ms } from '#kernel';
+import { type CommandLogEntry, DAY_MS, ms } from '#kernel';
 import { type CompiledLevel, consoleIds, type LevelText } from '#levels';
 import type { ScenarioLab } from '#scenarios';
 import { restoreSessionFromLog, type Session } from '#session';
@@ -9,8 +9,6 @@ export interface ScenarioProgress {
   readonly at: number;
   readonly log: readonly CommandLogEntry<Command>[];
 }
-
-const DAY_MS = 86_400_000;
 
 /**
  * Creates a session without objectives from a prepared simulation state, and replays any earlier progress.

@@ -1,3 +1,4 @@
+import { DAY_MS } from '#kernel';
 import { chartStatePath, groupChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
@@ -6,7 +7,6 @@ import type { World } from '../../core/world.ts';
 import type { FailbackPolicy, Group } from '../world.ts';
 import { listFailoverTargets } from './failover.ts';
 
-const dayMs = 86_400_000;
 const hourMs = 3_600_000;
 
 /**
@@ -16,11 +16,11 @@ const hourMs = 3_600_000;
 export function msUntilFailbackWindow(world: World, failback: FailbackPolicy): number | null {
   if (failback.kind === 'prevent') return null;
   if (failback.kind === 'immediate') return 0;
-  const timeOfDay = (world.startsAtMs + world.now) % dayMs;
+  const timeOfDay = (world.startsAtMs + world.now) % DAY_MS;
   const from = failback.from * hourMs;
   const to = failback.to * hourMs;
   const inside = from < to ? timeOfDay >= from && timeOfDay < to : timeOfDay >= from || timeOfDay < to;
-  return inside ? 0 : (from - timeOfDay + dayMs) % dayMs;
+  return inside ? 0 : (from - timeOfDay + DAY_MS) % DAY_MS;
 }
 
 /**

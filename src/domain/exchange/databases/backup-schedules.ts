@@ -1,4 +1,4 @@
-import { hours } from '#kernel';
+import { DAY_MS } from '#kernel';
 import type { EvsId } from '../../core/ids.ts';
 import { findNodeByName, sameName } from '../../core/tables.ts';
 import { msUntilTimeOfDay } from '../../core/time-of-day.ts';
@@ -11,7 +11,6 @@ import { beginBackup, findBusyStorageGroup, listSelectedStores } from './backups
 import { getHostName } from './store-host.ts';
 import type { BackupSchedule } from './world.ts';
 
-const DAY_MS = hours(24);
 const timerOf = (id: EvsId, name: string): string => `backup:${id}:${name.toLowerCase()}`;
 
 /** Whether the schedules that run on each day of the week are sufficient. */

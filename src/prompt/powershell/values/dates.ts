@@ -1,12 +1,13 @@
 import type { World } from '#domain';
 import { clockOffset, findNodeByName, getGenerationRules } from '#domain/selectors';
+import { DAY_MS } from '#kernel';
 import { DAY_ZERO_OFFSET } from '../../calendar.ts';
 import { createError, notSimulated } from '../messages.ts';
 import { DayOfWeek } from './enumerations.ts';
 import type { PsDate, PsTimeSpan } from './values.ts';
 
 export const unitsMs = {
-  Days: 86_400_000,
+  Days: DAY_MS,
   Hours: 3_600_000,
   Minutes: 60_000,
   Seconds: 1_000,

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ReviewedLab } from '#exam';
 import { formatClock, selectTranslation } from '#i18n';
+import { MINUTE_MS } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { fillRunPlaceholders } from '#session';
@@ -8,8 +9,6 @@ import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { GradedTask } from '../../../study/exam/task/graded-task.tsx';
 import { useTaskTitleLabel } from '../../../study/exam/task/task-titles.ts';
 import { formatWeaknesses } from '../weakness-text.ts';
-
-const MS_PER_MINUTE = 60_000;
 
 /** Replays a lab and shows its grade, downtime and objectives, or a performance task's checks. */
 export function LabResultSummary(props: {
@@ -49,7 +48,7 @@ export function LabResultSummary(props: {
       <p>
         {t('appeal.run', {
           grade,
-          minutes: Math.round(report.lostUserMs / MS_PER_MINUTE),
+          minutes: Math.round(report.lostUserMs / MINUTE_MS),
           medal: t(`appeal.medal.${report.medal}`),
         })}
       </p>

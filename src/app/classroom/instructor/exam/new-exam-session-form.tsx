@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { examRoutes } from '#api';
 import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
+import { HOUR_MS } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { createRequestId } from '../../../platform/api/request-id.ts';
@@ -15,7 +16,6 @@ import { Form } from '../../../shell/controls/form.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { formatDateTimeInput } from './date-time-input.ts';
 
-const HOUR_MS = 3_600_000;
 const FIVE_MINUTES_MS = 5 * 60_000;
 
 function readSettings(form: FormData): ExamSessionSettings {

@@ -1,15 +1,9 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { classRoutes } from '#api';
-import {
-  type ClassRecord,
-  DAY_MS,
-  getDeletionTime,
-  getExpiryTime,
-  isExpiring,
-  MAX_RETENTION_DAYS,
-} from '#classroom';
+import { type ClassRecord, getDeletionTime, getExpiryTime, isExpiring, MAX_RETENTION_DAYS } from '#classroom';
 import { i18n, t } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { InputField } from '../../../shell/controls/field.tsx';
 import type { MenuAction } from '../../../shell/controls/menu.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';

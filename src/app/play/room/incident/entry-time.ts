@@ -1,8 +1,7 @@
 import type { World } from '#domain';
 import { t } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { formatSimulatedClock } from '../clock-text.ts';
-
-const DAY_MS = 86_400_000;
 
 /** Formats the time of a log entry, and adds the day if the entry is older than the day of the run. */
 export function formatEntryTime(world: World, at: number): string {

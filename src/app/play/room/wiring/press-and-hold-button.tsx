@@ -1,10 +1,10 @@
 import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { SECOND_MS } from '#kernel';
 import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { announce } from '../../../shell/announcements.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 
-const SECOND_MS = 1000;
 const HOLD_SECONDS = POWER_BUTTON_HOLD_MS / SECOND_MS;
 
 /**
