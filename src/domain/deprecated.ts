@@ -1,6 +1,10 @@
 // Names that earlier releases exported. In new code, use the name before `as`.
 
 export {
+  /** @deprecated Import it from `#kernel`. */
+  DAY_MS,
+} from '#kernel';
+export {
   /** @deprecated */
   failedOwaConnectionFraction as lostWebShare,
   /** @deprecated */
@@ -255,10 +259,6 @@ export { /** @deprecated */ findClusterServiceAccount as serviceAccount } from '
 
 // Earlier releases also exported the selectors from `#domain`. In new code, import them from `#domain/selectors`.
 
-export {
-  /** @deprecated Import it from `#kernel`. */
-  DAY_MS,
-} from '#kernel';
 export {
   /** @deprecated Use `getRepairDays`. */
   REPAIR_DAYS,

@@ -110,9 +110,11 @@ function checkExportedFiles(versions: readonly string[]): void {
   it.each(versions.filter(isRecordedVersion))(
     'a progress file from rules version %s keeps all of its data',
     async (release) => {
-      const file = readJsonFixture<ProgressFile>(`${release}/progress.json`);
+      const file = readJsonFixture<ProgressFile & { createdWith?: string }>(`${release}/progress.json`);
       const parsed = parseProgressFile(file) ?? expect.fail();
-      expect(parsed).toMatchObject(file);
+      // The label describes the file, and is not imported.
+      const { createdWith: _, ...data } = file;
+      expect(parsed).toMatchObject(data);
       for (const run of parsed.runs) await expectRunToOpen(run);
       const store = createInMemoryStore();
       await importStudyData(store, parsed.study);

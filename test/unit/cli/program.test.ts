@@ -78,7 +78,7 @@ describe('argument parsing', () => {
     ['sim commands --json --json', "'--json' cannot be specified more than once"],
     ['sim commands --json=yes', 'unknown option'],
     ['sim items --only --data', "'--only <id>' argument missing"],
-    ['sim evidence no.json --key --3qZ8vKx1mR_b7TfW2nYc5LhJ0dGs9uEaP4oXiB6wA', '"no.json" was not found'],
+    ['sim evidence no.json --key --3qZ8vKx1mR_b7TfW2nYc5LhJ0dGs9uEaP4oXiB6wA', 'The file was not found'],
     ['sim play --from save.json --seed 1', 'cannot be used with'],
     ['sim play 01-first-cluster --from save.json', 'either a level or a save'],
     ['scorm', "missing required argument 'content'"],
