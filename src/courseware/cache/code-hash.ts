@@ -17,6 +17,7 @@ export const COMPILER_FOLDERS = [
   'levels',
   'prompt',
   'scenarios',
+  'schema',
   'session',
 ];
 
