@@ -13,6 +13,7 @@ import {
   runningJobs,
   sameName,
 } from '#domain/selectors';
+import { HOUR_MS } from '#kernel';
 import { type ScriptTarget, simulateUntil } from '#session';
 import { getDefaultParameters } from './default-parameters.ts';
 import type { GivenResource } from './given-schema.ts';
@@ -28,7 +29,6 @@ import {
 } from './lab-setup.ts';
 import { configureResourceCommands } from './properties.ts';
 
-const hourMs = 3_600_000;
 const account = { name: 'svc-cluster', password: 'Heart-8eat' };
 export const quorumLetter = 'Q';
 /** The drive letters available for shared data disks. Local drives and the quorum's letter are excluded. */
@@ -230,7 +230,7 @@ export class LabBuilder {
   }
 
   waitUntil(condition: string, done: () => boolean): void {
-    if (!simulateUntil(this.stage, this.world.now + hourMs, done))
+    if (!simulateUntil(this.stage, this.world.now + HOUR_MS, done))
       throw new LabBuildError(`timed out waiting until ${condition}`);
   }
 
@@ -243,7 +243,7 @@ export class LabBuilder {
    * minutes.
    */
   submitWhenAllowed(command: Command): void {
-    simulateUntil(this.stage, this.world.now + hourMs / 2, () => this.stage.query(command).ok);
+    simulateUntil(this.stage, this.world.now + HOUR_MS / 2, () => this.stage.query(command).ok);
     const result = this.stage.submit(command);
     if (!result.ok)
       throw new LabBuildError(`${command.type} was rejected: ${formatRejection(result)}`, result);

@@ -1,4 +1,5 @@
 import type { QueuedEvent } from '#kernel';
+import { MINUTE_MS } from '#kernel';
 import { resourceChartId } from '../core/charts.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
@@ -10,7 +11,6 @@ import { findSystemAttendant } from './exchange-resources.ts';
 import { mailServiceState } from './mail-state.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-const minuteMs = 60_000;
 /** Thresholds, in minutes since a domain controller was last reachable [SIM]. */
 const FIRST_LOOKUP_MINUTES = 1; // O-52: The first directory lookup fails.
 const RETRY_MINUTES = 5; // O-53, O-47: The first retry, and the interval between retries.
@@ -63,7 +63,7 @@ export function* projectDirectoryOutage(evs: ExchangeVirtualServer): Generator<E
 const timerOf = (id: EvsId): string => `directory:${id}`;
 
 const scheduleTick = (tx: Tx, id: EvsId): void =>
-  tx.schedule('directory', { type: 'MINUTE', evs: id }, minuteMs, timerOf(id));
+  tx.schedule('directory', { type: 'MINUTE', evs: id }, MINUTE_MS, timerOf(id));
 
 function clearOutage(tx: Tx, { directoryAway: _away, ...evs }: ExchangeVirtualServer): void {
   tx.cancel('directory', timerOf(evs.id));

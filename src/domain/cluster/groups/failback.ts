@@ -1,4 +1,4 @@
-import { DAY_MS } from '#kernel';
+import { DAY_MS, HOUR_MS } from '#kernel';
 import { chartStatePath, groupChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
@@ -6,8 +6,6 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { FailbackPolicy, Group } from '../world.ts';
 import { listFailoverTargets } from './failover.ts';
-
-const hourMs = 3_600_000;
 
 /**
  * Returns the milliseconds until the failback window opens, 0 if it is open, or null if failback is prevented
@@ -17,8 +15,8 @@ export function msUntilFailbackWindow(world: World, failback: FailbackPolicy): n
   if (failback.kind === 'prevent') return null;
   if (failback.kind === 'immediate') return 0;
   const timeOfDay = (world.startsAtMs + world.now) % DAY_MS;
-  const from = failback.from * hourMs;
-  const to = failback.to * hourMs;
+  const from = failback.from * HOUR_MS;
+  const to = failback.to * HOUR_MS;
   const inside = from < to ? timeOfDay >= from && timeOfDay < to : timeOfDay >= from || timeOfDay < to;
   return inside ? 0 : (from - timeOfDay + DAY_MS) % DAY_MS;
 }
