@@ -155,6 +155,8 @@ function findPageForRejection(
         return accessParameters.includes(params['parameter']) ? 'access' : 'advanced';
       return reason.startsWith('address.') ? 'access' : 'advanced';
     case 'networkName':
+      // This error does not say which name is empty, but `missingFields` has already checked the network name.
+      if (reason === 'name.empty') return 'advanced';
       return isResourceNameError(getVirtualServerResourceNames(fields).name, params) ||
         !reason.startsWith('name.')
         ? 'advanced'

@@ -161,8 +161,10 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(rejectionOn(before, fields)).toBeNull();
   });
 
-  it('requires a name for the Network Name resource', () => {
-    expect(rejectionOn('advanced', { name: { ...initialFields.name, resource: ' ' } })).toBe('name.empty');
+  it('requires a name for the Network Name resource, only on the page that can correct it', () => {
+    const fields = { name: { ...initialFields.name, resource: ' ' } };
+    expect(rejectionOn('advanced', fields)).toBe('name.empty');
+    expect(rejectionOn('access', fields)).toBeNull();
   });
 
   it("retains each group's settings when the selected group changes", () => {
