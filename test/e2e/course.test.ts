@@ -18,6 +18,7 @@ import {
   tabAndPress,
 } from '../support/class/pages.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { LONG_TIMEOUTS } from '../support/timeouts.ts';
 
 const NAME = '=Anna <b>';
 const fixture = setUpServerAndBrowser();
@@ -188,7 +189,9 @@ async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void
   await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();
 }
 
-it('an instructor runs a course by keyboard, and a trainee follows it on two computers', async () => {
+it('an instructor runs a course by keyboard, and a trainee follows it on two computers', {
+  timeout: LONG_TIMEOUTS.playthrough,
+}, async () => {
   const { server } = fixture;
   const instructor = await createCourse();
   const pin = await readDisplayedPin(instructor);

@@ -1,6 +1,9 @@
 import { expect, inject, it } from 'vitest';
 import { hasFirefox } from '../support/find-firefox.ts';
 import { openFirefoxTab } from '../support/firefox-tab.ts';
+import { TEST_TIMEOUT_MS } from '../support/timeouts.ts';
+
+const SKIP = '.top-next:not([aria-disabled])';
 
 it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
   const tab = await openFirefoxTab(`${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`);
@@ -10,7 +13,12 @@ it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
   await tab.click('dialog option[value="LAN-SW1/3"]');
   await tab.click('dialog [type=submit]');
   await tab.click('[aria-label="Press the power button on NODE2"]');
-  while (!(await tab.has('.top-ended'))) await tab.click('.top-next:not([aria-disabled])');
+  // The level can end while a skip is running, and the button then never becomes available again.
+  const skipOnce = async () => {
+    if (await tab.has(SKIP)) await tab.click(SKIP);
+    return tab.has('.top-ended');
+  };
+  await expect.poll(skipOnce, { timeout: TEST_TIMEOUT_MS }).toBe(true);
   await tab.waitFor('.cluster-hotspots [aria-label^="Group EVS1 on NODE2"]');
   await tab.click('.top-ended a');
   await tab.waitFor('.verdict-disc[data-medal=gold]');

@@ -12,6 +12,6 @@ const minutes = (count: number): number => (isFullSweep() ? SOAK_TIMEOUT_MS : co
 export const LONG_TIMEOUTS = {
   /** Builds the game or the program, or installs the package. */
   build: minutes(10),
-  /** Plays one run that cannot be split: all of level 01 by keyboard, or a team lab in five browser pages. */
+  /** One journey that cannot be split: level 01 by keyboard, a team lab or a whole course. */
   playthrough: minutes(6),
 };
