@@ -5,17 +5,22 @@ import {
   openHostedExamClient,
 } from '../../../src/app/classroom/hosted-exam/hosted-exam-client.ts';
 import { labRunStorageKey } from '../../../src/app/classroom/hosted-exam/hosted-exam-record.ts';
-import { refreshExamLocks } from '../../../src/app/classroom/hosted-exam/update-exam-locks.ts';
+import {
+  refreshExamLocks,
+  restoreExamLock,
+} from '../../../src/app/classroom/hosted-exam/update-exam-locks.ts';
 import { isLockedDuringExams } from '../../../src/app/platform/routes/locked-routes.ts';
 import { parseRoute } from '../../../src/app/platform/routes/route.ts';
 import type { AppServices } from '../../../src/app/platform/services.ts';
 import { openCrossTabStore } from '../../../src/app/platform/store/cross-tab-store.ts';
 import { EXAM_LOCKS_KEY, parseExamLocks } from '../../../src/app/platform/store/exam-locks.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
+import { storeSeatToken } from '../../../src/app/platform/store/stored-seat.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';
 import { startTestServer } from '../../support/class/test-server.ts';
+import { stubBrowser } from '../../support/stub-browser.ts';
 
 const POLL = { timeout: 30_000 };
 
@@ -71,7 +76,7 @@ async function startExam() {
     exam.dispatch({ act: 'finish' });
     await expect.poll(() => exam.attempt()?.finishedAt, POLL).not.toBeNull();
   };
-  return { id, pin, examLocks, server, network, exam, open, solveLabs };
+  return { id, pin, store, examLocks, server, network, exam, open, solveLabs };
 }
 
 async function labGrades(exam: HostedExamClient) {
@@ -101,13 +106,51 @@ it('finished labs are resent to a server that was restored from an earlier backu
   await expect.poll(() => labGrades(exam), POLL).toEqual([100, 100, 100, 100, 100]);
 });
 
-it('a trainee who is removed from a quiz starts again without their old answers', async () => {
-  const { server, open } = await startExam();
+async function joinQuiz() {
+  const browser = await startExam();
+  const { server } = browser;
   const course = await CourseClient.create(server.trainer, [
     { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 },
   ]);
   await course.setState(0, 'open');
   const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+  return { ...browser, course, anna };
+}
+
+it('a running quiz that is removed and restored locks the browser again', async () => {
+  const { server, store, examLocks, open, course, anna } = await joinQuiz();
+  const seat = await anna.enter(course.activities[0]);
+  const quiz = await open(seat);
+  await quiz.begin();
+  quiz.close();
+  const listLocks = () => examLocks.get().filter(({ pin }) => pin === seat.pin);
+  await server.trainer.request('DELETE', `trainer/seats/${(await anna.progress()).trainee.cells[0]?.seat}`);
+  await refreshExamLocks(examLocks);
+  expect(listLocks()).toEqual([]);
+  await server.trainer.request('POST', `trainer/classes/${course.record.id}/history/1/restore`, {});
+  await restoreExamLock(examLocks, store, seat.pin);
+  expect(listLocks()).toMatchObject([{ isQuiz: true, coursePin: course.record.pin }]);
+});
+
+it('a quiz that is reloaded offline still follows its course', async () => {
+  const { store, network, open, course, anna } = await joinQuiz();
+  const seat = await anna.enter(course.activities[0]);
+  (await open(seat)).close();
+  await storeSeatToken(store, seat.pin, seat.token);
+  // The router reads `location` when it is imported.
+  stubBrowser();
+  const { findSeat } = await import('../../../src/app/classroom/trainee/find-seat.ts');
+  const { signOutOfCourse } = await import('../../../src/app/classroom/trainee/course-access.ts');
+  onTestFinished(() => signOutOfCourse(store, course.record.pin, []));
+  network.isOnline = false;
+  const requests = vi.fn(fetch);
+  vi.stubGlobal('fetch', requests);
+  expect(await findSeat(store, seat.pin)).toMatchObject({ kind: 'exam' });
+  await expect.poll(() => requests.mock.calls.map(([url]) => url), POLL).toContain('./class/course/current');
+});
+
+it('a trainee who is removed from a quiz starts again without their old answers', async () => {
+  const { server, open, course, anna } = await joinQuiz();
   const first = await open(await anna.enter(course.activities[0]));
   await first.begin();
   first.dispatch({ act: 'finish' });
@@ -119,12 +162,7 @@ it('a trainee who is removed from a quiz starts again without their old answers'
 });
 
 it('a page that shows a retake reopens a restored quiz, and does not send it the retake’s actions', async () => {
-  const { server, open } = await startExam();
-  const course = await CourseClient.create(server.trainer, [
-    { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 },
-  ]);
-  await course.setState(0, 'open');
-  const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+  const { server, open, course, anna } = await joinQuiz();
   const first = await open(await anna.enter(course.activities[0]));
   await first.begin();
   first.close();

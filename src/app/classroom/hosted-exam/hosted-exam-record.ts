@@ -38,6 +38,11 @@ export const openHostedExamRecord = (
   pin: string,
 ): Promise<CrossTabStore<HostedExamRecord | null>> => openCrossTabStore(store, recordKey(pin), parse);
 
+export const readHostedExamRecord = async (
+  store: KeyValueStore,
+  pin: string,
+): Promise<HostedExamRecord | null> => parse(await store.read(recordKey(pin)));
+
 export async function readCachedExamPaper(store: KeyValueStore, pin: string): Promise<CandidatePaper | null> {
   return ((await store.read(paperKey(pin))) ?? null) as CandidatePaper | null;
 }
@@ -57,7 +62,7 @@ export async function hasHostedExamRecord(
   token: string,
   seatSeed?: number,
 ): Promise<boolean> {
-  const record = parse(await store.read(recordKey(pin)));
+  const record = await readHostedExamRecord(store, pin);
   const storedSeed = record?.facts.seatSeed ?? seatSeed;
   return record?.token === token && (seatSeed === undefined || storedSeed === seatSeed);
 }

@@ -47,7 +47,7 @@ export function PendingResultPage({
   return (
     <NoticePage
       tone={isOnline ? 'neutral' : 'warning'}
-      title={t(keyOf(pending.kind === 'grading' ? 'held.marking' : 'held.submitted'))}
+      title={t(keyOf(pending.kind === 'grading' && isOnline ? 'held.marking' : 'held.submitted'))}
       actions={coursePin === undefined ? null : <CourseLink pin={coursePin} />}
     >
       {pending.kind === 'reviewHeld' && (

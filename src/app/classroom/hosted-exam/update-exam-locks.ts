@@ -1,8 +1,10 @@
 import { candidateRoutes } from '#api';
-import type { CandidateExamStatus } from '#exam';
+import { type CandidateExamStatus, isQuiz } from '#exam';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { ExamLock } from '../../platform/store/exam-locks.ts';
+import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
+import { readHostedExamRecord } from './hosted-exam-record.ts';
 
 type ExamLocks = CrossTabStore<readonly ExamLock[]>;
 type ExamSeat = Omit<ExamLock, 'endsAt' | 'aheadMs'>;
@@ -24,6 +26,16 @@ export async function updateExamLock(
 export async function releaseExamLock(locks: ExamLocks, token: string): Promise<void> {
   if (locks.get().some((one) => one.token === token))
     await locks.change((all) => all.filter((one) => one.token !== token));
+}
+
+/** Takes a removed seat's lock again if the instructor has restored it while its exam is still in progress. */
+export async function restoreExamLock(locks: ExamLocks, storage: KeyValueStore, pin: string): Promise<void> {
+  const record = await readHostedExamRecord(storage, pin);
+  if (record === null) return;
+  const { token, facts } = record;
+  const status = await apiRequest(candidateRoutes.getStatus(), { token, timeoutMs: STATUS_TIMEOUT_MS });
+  const seat = { pin, token, coursePin: facts.coursePin, isQuiz: isQuiz(facts.exam) };
+  if (status.ok) await updateExamLock(locks, seat, status.value);
 }
 
 /**

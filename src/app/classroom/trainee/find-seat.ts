@@ -4,7 +4,7 @@ import { apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
-import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
+import { readHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import { followCourse } from './course-access.ts';
 import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
 
@@ -34,18 +34,21 @@ export async function findSeat(storage: KeyValueStore, pin: string): Promise<Fou
   const stored = await readSeat(storage, pin);
   if (stored === null) return { kind: 'join' };
   const { token } = stored;
+  const openExam = (coursePin: string | undefined): FoundSeat => {
+    if (coursePin !== undefined) followCourse(storage, coursePin, pin);
+    return { kind: 'exam', token };
+  };
   const reply = await apiRequest(seatRoutes.open(), { token });
   if (!reply.ok) {
     if (reply.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
-    if (await hasHostedExamRecord(storage, pin, token)) return { kind: 'exam', token };
+    const exam = await readHostedExamRecord(storage, pin);
+    if (exam?.token === token) return openExam(exam.facts.coursePin);
     return stored.run === null ? { kind: 'noServer' } : { kind: 'lab', response: null };
   }
   const { value } = reply;
   if ('waits' in value) return { kind: 'waits' };
   if ('isCourse' in value) return { kind: 'course', token };
-  if (!('isExam' in value)) return { kind: 'lab', response: value };
-  if (value.coursePin !== undefined) followCourse(storage, value.coursePin, pin);
-  return { kind: 'exam', token };
+  return 'isExam' in value ? openExam(value.coursePin) : { kind: 'lab', response: value };
 }
 
 /** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */

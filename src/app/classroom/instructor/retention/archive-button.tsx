@@ -34,7 +34,7 @@ export function ArchiveDialog(props: {
   readonly title: string;
   readonly setOpen: (isOpen: boolean) => void;
 }) {
-  const { t } = useTranslation(['archive', 'app', 'grading']);
+  const { t } = useTranslation(['archive', 'app', 'grading', 'class']);
   const { id, title, setOpen } = props;
   const api = useInstructorApi();
   const [progress, setProgress] = useState<{ readonly value: number; readonly max: number } | null>(null);
@@ -42,6 +42,7 @@ export function ArchiveDialog(props: {
   const [pending, setPending] = useState(0);
   const [isTooLarge, setTooLarge] = useState(false);
   useEffect(() => {
+    if (problem !== null) return;
     const controller = new AbortController();
     const onProgress = (value: number, max: number) => setProgress({ value, max });
     void createArchive(api, id, { onProgress, onPending: setPending, signal: controller.signal })
@@ -54,7 +55,7 @@ export function ArchiveDialog(props: {
       })
       .catch(() => setProblem({ code: 'failed', detail: '' }));
     return () => controller.abort();
-  }, [api, id, title, setOpen]);
+  }, [api, id, title, setOpen, problem]);
   return (
     <ModalDialog title={t('creating')} onClose={() => setOpen(false)}>
       <div className="class-form">
@@ -65,6 +66,11 @@ export function ArchiveDialog(props: {
         </p>
         {problem === null && !isTooLarge && <progress aria-label={t('creating')} {...progress} />}
         <ApiErrorNotice problem={problem} />
+        {problem !== null && (
+          <ActionButton kind="primary" onPress={() => setProblem(null)}>
+            {t('class:join.again')}
+          </ActionButton>
+        )}
         <ActionButton onPress={() => setOpen(false)}>
           {t(isTooLarge ? 'close' : 'app:shell.cancel')}
         </ActionButton>
