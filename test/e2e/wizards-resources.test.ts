@@ -53,7 +53,7 @@ describe('wizards and dialogs for groups and resources', () => {
 
 /** Canceled dialogs must not add any commands. */
 const expectedCommands = [
-  { type: 'createGroup', group: 'Shares', description: 'File shares', preferredOwners: ['NODE2'] },
+  { type: 'createGroup', group: 'Shares', description: 'File shares', preferredOwners: ['NODE2', 'NODE1'] },
   { type: 'createResource', resource: 'Shares IP', parameters: { address: '10.1.0.40' } },
   { type: 'createResource', resource: 'Shares Name', parameters: { networkName: 'SHARES' } },
   {
@@ -114,7 +114,7 @@ async function newGroup({ driver, window, tree }: AdminWindow): Promise<void> {
   await driver.fill(name, 'Shares');
   await driver.fill(field(wizard, 'Description'), 'File shares');
   await goToNextPage(driver, wizard, 'Preferred Owners');
-  await driver.moveOptions(wizard, 'Available nodes', ['NODE2']);
+  for (const node of ['NODE2', 'NODE1']) await driver.moveOptions(wizard, 'Available nodes', [node]);
   await goBack(driver, wizard, 1);
   expect(await field(wizard, 'Description').inputValue()).toBe('File shares');
   await goToNextPage(driver, wizard, 'Preferred Owners');

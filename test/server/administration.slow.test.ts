@@ -16,7 +16,8 @@ import type { LogEntry } from '#classroom';
 import { openSqlite } from '#server';
 import { createClassCliCommand } from '../../src/cli/class-command.ts';
 import { runCliCommand } from '../../src/cli/run-command.ts';
-import { readFixture } from '../released/fixtures.ts';
+import { isDataTable } from '../../src/server/store/tables.ts';
+import { latestVersion, readFixture } from '../released/fixtures.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
@@ -198,4 +199,24 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
     openSqlite(join(folder, 'classes.db')).all(`select * from ${table}`);
   for (const table of ['seats', 'pieces', 'orders', 'levels', 'facts', 'exam_acts', 'exam_results'])
     expect(await rows(target, table)).toEqual(await rows(source, table));
+});
+
+it("restores every data table of the latest release's database from a new backup", async () => {
+  const [source, target] = [
+    newFolder({ 'classes.db': readFixture(`${latestVersion}/classes.db`) }),
+    newFolder(),
+  ];
+  const file = join(newFolder(), 'class.backup');
+  expect(await run('backup', file, '--data', source)).toMatch(/^0 /);
+  expect(await run('restore', file, '--data', target)).toMatch(/^0 /);
+  const [original, restored] = [
+    openSqlite(join(source, 'classes.db')),
+    openSqlite(join(target, 'classes.db')),
+  ];
+  onTestFinished(async () => void (await Promise.all([original.close(), restored.close()])));
+  const tables = (await original.tables()).filter(isDataTable);
+  expect(tables).toEqual(expect.arrayContaining(['seats', 'teams', 'votes']));
+  // A later migration can add columns.
+  for (const query of tables.map((table) => `select * from ${table} order by 1, 2`))
+    expect(await restored.all(query), query).toMatchObject(await original.all(query));
 });
