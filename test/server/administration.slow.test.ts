@@ -216,6 +216,8 @@ it("restores every data table of the latest release's database from a new backup
   onTestFinished(async () => void (await Promise.all([original.close(), restored.close()])));
   const tables = (await original.tables()).filter(isDataTable);
   expect(tables).toEqual(expect.arrayContaining(['seats', 'teams', 'votes']));
+  // A restore skips the command numbers that browsers may have received since the backup.
+  await original.all('update classes set orders = orders + 100000');
   // A later migration can add columns.
   for (const query of tables.map((table) => `select * from ${table} order by 1, 2`))
     expect(await restored.all(query), query).toMatchObject(await original.all(query));
