@@ -311,7 +311,16 @@ it('a new instructor sees only their own course, is warned before it expires, an
   expect(await button(page, 'Add instructor').count()).toBe(0);
   await expect.poll(async () => (await course.gradebook()).course.settings.warnedAt).toBeDefined();
   await expectClean(page, 'expiry warning');
-  const archive = unzipSync(await downloadWith(button(page, /^Download archive/).first()));
+  await page.route('**/class/trainer/classes/*/*', (route) => route.fulfill({ body: 'Not JSON' }));
+  await button(page, /^Download archive/)
+    .first()
+    .press('Enter');
+  await button(page, 'Try again').press('Enter');
+  await page.getByRole('dialog', { name: 'The archive could not be created' }).waitFor();
+  expect(await page.locator(':focus').textContent()).toBe('Try again');
+  expect(await findScreenProblems(page, 'failed archive', 'dialog')).toEqual([]);
+  await page.unrouteAll();
+  const archive = unzipSync(await downloadWith(button(page, 'Try again')));
   // A sheet of this size would be compressed in a worker, which the Content Security Policy blocks.
   expect(
     unzipSync(archive['results.xlsx'] ?? new Uint8Array())['xl/worksheets/sheet1.xml']?.length,

@@ -5,10 +5,8 @@ import {
   openHostedExamClient,
 } from '../../../src/app/classroom/hosted-exam/hosted-exam-client.ts';
 import { labRunStorageKey } from '../../../src/app/classroom/hosted-exam/hosted-exam-record.ts';
-import {
-  refreshExamLocks,
-  restoreExamLock,
-} from '../../../src/app/classroom/hosted-exam/update-exam-locks.ts';
+import { refreshExamLocks } from '../../../src/app/classroom/hosted-exam/update-exam-locks.ts';
+import { fetchCourseProgress } from '../../../src/app/classroom/trainee/fetch-course-progress.ts';
 import { isLockedDuringExams } from '../../../src/app/platform/routes/locked-routes.ts';
 import { parseRoute } from '../../../src/app/platform/routes/route.ts';
 import type { AppServices } from '../../../src/app/platform/services.ts';
@@ -128,7 +126,7 @@ it('a running quiz that is removed and restored locks the browser again', async 
   await refreshExamLocks(examLocks);
   expect(listLocks()).toEqual([]);
   await server.trainer.request('POST', `trainer/classes/${course.record.id}/history/1/restore`, {});
-  await restoreExamLock(examLocks, store, seat.pin);
+  await fetchCourseProgress({ storage: store, examLocks }, anna.token);
   expect(listLocks()).toMatchObject([{ isQuiz: true, coursePin: course.record.pin }]);
 });
 

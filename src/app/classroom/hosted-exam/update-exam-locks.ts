@@ -30,6 +30,7 @@ export async function releaseExamLock(locks: ExamLocks, token: string): Promise<
 
 /** Takes a removed seat's lock again if the instructor has restored it while its exam is still in progress. */
 export async function restoreExamLock(locks: ExamLocks, storage: KeyValueStore, pin: string): Promise<void> {
+  if (locks.get().some((lock) => lock.pin === pin)) return;
   const record = await readHostedExamRecord(storage, pin);
   if (record === null) return;
   const { token, facts } = record;

@@ -10,7 +10,6 @@ import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
-import { restoreExamLock } from '../hosted-exam/update-exam-locks.ts';
 import { findRemainingCourse, type RemainingCourse } from './course-access.ts';
 import { CoursePage } from './course-page.tsx';
 import { abandonSeat, type FoundSeat, findSeat } from './find-seat.ts';
@@ -130,14 +129,10 @@ const getRestorePollMs = (course: RemainingCourse | null | undefined) =>
 /** Leads a trainee who has lost only their seat in one activity back to their course. */
 function LostSeatPage({ pin, ...props }: DisconnectedPageProps & { readonly pin: string }) {
   const { t } = useTranslation('class');
-  const { storage, examLocks } = useServices();
+  const services = useServices();
   const { data: course } = usePolling<RemainingCourse | null>(
     pin,
-    async (previous = null) => {
-      const found = await findRemainingCourse(storage, pin);
-      if (found?.status === 'workRestored') await restoreExamLock(examLocks, storage, pin);
-      return found ?? previous;
-    },
+    async (previous = null) => (await findRemainingCourse(services, pin)) ?? previous,
     getRestorePollMs,
   );
   if (course === undefined) return <LoadingScreen />;

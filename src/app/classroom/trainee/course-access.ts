@@ -2,6 +2,7 @@ import { type CourseStatus, traineeRoutes } from '#api';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { parseRoute, type Route } from '../../platform/routes/route.ts';
 import { currentRoute, navigate } from '../../platform/routes/use-route.ts';
+import type { AppServices } from '../../platform/services.ts';
 import { createStore } from '../../platform/store/external-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import {
@@ -11,6 +12,7 @@ import {
   readSeat,
   storeSeatToken,
 } from '../../platform/store/stored-seat.ts';
+import { fetchCourseProgress } from './fetch-course-progress.ts';
 import { hideBallot, showBallot } from './vote/ballot-layer.tsx';
 
 const FOLLOW_POLL_MS = 3000;
@@ -31,15 +33,16 @@ export interface RemainingCourse {
 
 /** Returns null unless the lost seat with this PIN belonged to a course that the trainee can still open. */
 export async function findRemainingCourse(
-  storage: KeyValueStore,
+  services: AppServices,
   activityPin: string,
 ): Promise<RemainingCourse | null> {
+  const { storage } = services;
   const parentPin = (await readSeat(storage, activityPin))?.seat?.settings.parent?.coursePin;
   // A seat in a quiz or exam does not store its course.
   const pin = parentPin ?? (await readLastCoursePin(storage));
   const seat = pin === null ? null : await readSeat(storage, pin);
   if (pin === null || seat === null) return null;
-  const course = await apiRequest(traineeRoutes.getCourse(), { token: seat.token });
+  const course = await fetchCourseProgress(services, seat.token);
   if (!course.ok) return null;
   const index = course.value.activities.findIndex((one) => one.pin === activityPin);
   if (index >= 0) return { pin, status: course.value.trainee.cells[index] ? 'workRestored' : 'workRemoved' };

@@ -1,9 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { traineeRoutes } from '#api';
 import { type CourseProgress, type Grade, type GradebookCell, getGradingOutlook } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
-import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
+import type { ApiError } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -22,6 +21,7 @@ import {
 } from './activity-text.ts';
 import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
 import { describeSittings, SittingButtons } from './exam-sittings.tsx';
+import { fetchCourseProgress } from './fetch-course-progress.ts';
 import { listGradeNotes } from './grade-text.ts';
 import { IntroductionLink } from './introduction-link.tsx';
 import { TotalBreakdown } from './total-breakdown.tsx';
@@ -38,8 +38,8 @@ interface CoursePageProps {
 /** Shows a trainee which activities are open and how they did in each one. */
 export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
   const { t } = useTranslation('courses');
-  const { storage } = useServices();
-  const load = () => apiRequest(traineeRoutes.getCourse(), { token });
+  const { storage, examLocks } = useServices();
+  const load = () => fetchCourseProgress({ storage, examLocks }, token);
   const { data, problem } = useApiQuery(['course', token], load, POLL_MS);
   const [failure, setFailure] = useState<ApiError | null>(null);
   const isRemoved = problem?.code === 'noSeat';

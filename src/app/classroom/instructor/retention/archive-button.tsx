@@ -4,7 +4,7 @@ import type { ClassRecord } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
-import { ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { download } from '../../../shell/download.ts';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
@@ -41,6 +41,12 @@ export function ArchiveDialog(props: {
   const [problem, setProblem] = useState<ApiError | null>(null);
   const [pending, setPending] = useState(0);
   const [isTooLarge, setTooLarge] = useState(false);
+  // The button stays during a retry, so that it keeps the focus.
+  const [hasRetried, setRetried] = useState(false);
+  const retry = () => {
+    setRetried(true);
+    setProblem(null);
+  };
   useEffect(() => {
     if (problem !== null) return;
     const controller = new AbortController();
@@ -57,7 +63,7 @@ export function ArchiveDialog(props: {
     return () => controller.abort();
   }, [api, id, title, setOpen, problem]);
   return (
-    <ModalDialog title={t('creating')} onClose={() => setOpen(false)}>
+    <ModalDialog title={t(problem === null ? 'creating' : 'notCreated')} onClose={() => setOpen(false)}>
       <div className="class-form">
         <p role="status">
           {pending > 0
@@ -66,14 +72,16 @@ export function ArchiveDialog(props: {
         </p>
         {problem === null && !isTooLarge && <progress aria-label={t('creating')} {...progress} />}
         <ApiErrorNotice problem={problem} />
-        {problem !== null && (
-          <ActionButton kind="primary" onPress={() => setProblem(null)}>
-            {t('class:join.again')}
+        <DialogActions>
+          <ActionButton onPress={() => setOpen(false)}>
+            {t(isTooLarge ? 'close' : 'app:shell.cancel')}
           </ActionButton>
-        )}
-        <ActionButton onPress={() => setOpen(false)}>
-          {t(isTooLarge ? 'close' : 'app:shell.cancel')}
-        </ActionButton>
+          {(problem !== null || hasRetried) && (
+            <ActionButton kind="primary" isDisabled={problem === null} onPress={retry}>
+              {t('class:join.again')}
+            </ActionButton>
+          )}
+        </DialogActions>
       </div>
     </ModalDialog>
   );
