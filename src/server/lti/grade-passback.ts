@@ -13,7 +13,7 @@ import { isScoreCurrent, updateScore } from './score-updates.ts';
 /** Published to make every server end its pauses, because an instructor may have just fixed their cause. */
 export const RETRY_MESSAGE = 'retryGrades';
 
-/** How often to check for new results. */
+/** The pause between two checks for new results. Moodle rejects a second score within the same second. */
 const POLL_MS = 2000;
 /** The initial and maximum retry delays after a failure. */
 const RETRY_MS = { first: 5000, longest: 3_600_000 };
@@ -43,30 +43,32 @@ export class GradePassback {
   private readonly context: LtiContext;
   /** Retry delays after failed deliveries, by platform, or by seat if only one learner is affected. */
   private readonly pauses = new Map<string, Pause>();
-  private readonly timer: ReturnType<typeof setInterval>;
+  private readonly timer: ReturnType<typeof setTimeout>;
   /** The seats whose scores are being computed in the background. */
   private readonly evaluating = new Set<string>();
   private polling: Promise<void> | null = null;
+  private isClosed = false;
 
   constructor(context: LtiContext) {
     this.context = context;
     context.services.store.database.subscribe((message) => {
       if (message === RETRY_MESSAGE) this.pauses.clear();
     });
-    this.timer = setInterval(() => {
-      this.polling ??= this.poll()
+    this.timer = setTimeout(() => {
+      this.polling = this.poll()
         // Results that could not be read or verified are retried at the next poll.
         .catch((error) =>
           context.warn(`Grades could not be processed: ${describeError(error)}. They will be retried.`),
         )
         .finally(() => {
-          this.polling = null;
+          if (!this.isClosed) this.timer.refresh();
         });
     }, POLL_MS);
   }
 
   async close(): Promise<void> {
-    clearInterval(this.timer);
+    this.isClosed = true;
+    clearTimeout(this.timer);
     await this.polling;
   }
 
