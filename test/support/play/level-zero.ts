@@ -1,4 +1,4 @@
-import type { FrameLocator, Locator, Page } from 'playwright-core';
+import type { FrameLocator, Page } from 'playwright-core';
 import { expandDebrief } from '../screens/game-page.ts';
 import { openWiringList, skipAhead } from './controls.ts';
 
@@ -8,10 +8,6 @@ const press = (screen: Screen, name: string) =>
   screen.getByRole('button', { name, exact: true }).press('Enter');
 const currentObjective = (screen: Screen) => screen.getByRole('region', { name: 'Current objective' });
 const debriefLink = (screen: Screen) => screen.getByRole('link', { name: 'View debrief' });
-
-async function skipTo(screen: Screen, shown: Locator): Promise<void> {
-  while (!(await shown.first().isVisible())) await skipAhead(screen);
-}
 
 /** Goes from the title screen to the racks of level 00. */
 export async function enterLevelZero(page: Page): Promise<void> {
@@ -31,8 +27,9 @@ export async function completeLevelZero(screen: Screen, afterFirstStep = async (
   await objective.getByText('Start both cluster nodes').waitFor();
   await afterFirstStep();
   await press(screen, 'Press the power button on NODE2');
-  await skipTo(screen, objective.getByText('Survive the failure of a server'));
-  await skipTo(screen, debriefLink(screen));
+  // The startup runs by itself. A skip could pass this objective before the bar has shown it.
+  await objective.getByText('Survive the failure of a server').waitFor();
+  while (!(await debriefLink(screen).isVisible())) await skipAhead(screen);
 }
 
 /** Completes level 00, and checks its closing messages and that the debrief shows the same downtime. */
