@@ -23,21 +23,45 @@ type Control =
 /** A dialog control that the coach asks the trainee to set, and the reason for its value, if it has its own. */
 export type GuidedField = Control & { readonly why?: string | undefined };
 
-/** The Start menu folder of each console. */
+/** The Start menu folder of each console. The consoles' own registry loads only when a screen opens. */
 export const startMenuFolderByConsole = {
+  'cluster-log': 'accessories',
+  'command-prompt': 'accessories',
+  powershell: 'accessories',
+  'task-manager': 'accessories',
   'cluster-administrator': 'administrativeTools',
+  'cluster-recovery': 'administrativeTools',
+  'computer-management': 'administrativeTools',
   'disk-management': 'administrativeTools',
+  dns: 'administrativeTools',
+  'event-viewer': 'administrativeTools',
+  'group-policy': 'administrativeTools',
+  'iis-manager': 'administrativeTools',
+  'local-security-policy': 'administrativeTools',
+  'nlb-manager': 'administrativeTools',
+  services: 'administrativeTools',
+  'switch-and-router': 'administrativeTools',
   'users-and-computers': 'administrativeTools',
+  'add-remove-programs': 'controlPanel',
+  'date-and-time': 'controlPanel',
+  'iscsi-initiator': 'controlPanel',
   'network-connections': 'controlPanel',
+  'system-properties': 'controlPanel',
   'windows-components': 'controlPanel',
-  'exchange-setup': 'exchangeCd',
   'exchange-service-pack': 'exchangeCd',
-} as const satisfies { readonly [C in ConsoleId]?: string };
+  'exchange-setup': 'exchangeCd',
+  goexchange: 'goexchange',
+  'goexchange-setup': 'goexchange',
+  'exchange-system-manager': 'microsoftExchange',
+  backup: 'systemTools',
+  'service-pack': 'windowsCd',
+  'windows-setup': 'windowsCd',
+} as const satisfies Record<ConsoleId, string>;
 
 /** The navigation steps that issue a command from a server's desktop. */
 export interface ConsolePath {
   readonly node: string;
-  readonly console: keyof typeof startMenuFolderByConsole;
+  readonly console: ConsoleId;
   /** The reason for the values in `fields`, if the command's own reason does not cover them. */
   readonly valuesReason?: string | undefined;
   /** The title of a dialog that precedes the path and only needs to be confirmed. */

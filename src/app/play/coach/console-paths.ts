@@ -1,20 +1,23 @@
-import { describeStaticAddress, resourceTypeTextKeys } from '#content';
+import { resourceTypeTextKeys } from '#content';
 import type { CommandOf, CommandType, ResourceTypeName, World } from '#domain';
 import {
   findClusterServiceAccount,
-  findNodeByName,
+  findDiskByLetterOrMountPath,
   getExchangeBuild,
   getGenerationRules,
   listDomainAccounts,
   listGroupResources,
   rows,
+  volumeAccessPath,
 } from '#domain/selectors';
-import { t, translate } from '#i18n';
+import { t } from '#i18n';
+import { findAdminNode, listActiveMembers } from './command-targets.ts';
+import { buildAddressPath, buildEnablePath } from './connection-paths.ts';
 import type { ConsolePath, GuidedField } from './console-path-model.ts';
 
 type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath | null;
 
-/** Builds a path through Cluster Administrator on the first cluster node. */
+/** Builds a path through Cluster Administrator on the first active cluster node. */
 function clusterPath(
   world: World,
   path: Pick<ConsolePath, 'valuesReason' | 'expand' | 'select' | 'menu' | 'fields' | 'question'> & {
@@ -22,9 +25,8 @@ function clusterPath(
   },
 ) {
   const { title, ...rest } = path;
-  const node = rows(world, 'node').find(({ clusterMember }) => clusterMember)?.name ?? '';
   return {
-    node,
+    node: findAdminNode(world),
     console: 'cluster-administrator',
     dialogs: [title],
     connectDialog: t('consoles-cluadmin:openConnection.title'),
@@ -56,14 +58,6 @@ const choice = (label: string, value: string, why?: string) =>
 const passwordOf = (world: World, account: string): string =>
   listDomainAccounts(world).find(({ name }) => name === account)?.password ?? '';
 
-function getConnectionName(world: World, node: string, adapter: string): string {
-  const computer = findNodeByName(world, node);
-  return (
-    rows(world, 'nic').find((row) => row.node === computer?.id && row.port.endsWith(`/${adapter}`))?.name ??
-    ''
-  );
-}
-
 /** Builds a path to one of a disk's commands in Disk Management. */
 const diskPath = (node: string, disk: number, command: string, dialog: string) =>
   ({
@@ -89,6 +83,21 @@ const resourceTypeField = (type: ResourceTypeName): GuidedField =>
     t(`consoles-cluadmin:resourceType.${resourceTypeTextKeys[type]}`),
   );
 
+/** Returns the entry to select on the wizard's Disk Parameters page. */
+function diskField(world: World, { parameters }: CommandOf<'createResource'>): readonly GuidedField[] {
+  if (parameters.disk === undefined) return [];
+  const disk = findDiskByLetterOrMountPath(world, parameters.disk);
+  const entry = disk?.volume
+    ? t('consoles-cluadmin:disk.label', {
+        volume: volumeAccessPath(world, disk),
+        label: disk.volume.label,
+        number: disk.number,
+        size: disk.sizeMb,
+      })
+    : parameters.disk;
+  return [choice(t('consoles-cluadmin:field.disk'), entry)];
+}
+
 const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly GuidedField[] => {
   const field = (key: 'address' | 'mask' | 'network' | 'dataDirectory') =>
     t(`consoles-cluadmin:field.${key}`);
@@ -112,60 +121,8 @@ const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly 
 
 /** Builds the console path for each command type. Other commands get a text-only instruction. */
 const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
-  configureConnection: ({ node, adapter, ...settings }, world) => {
-    const name = getConnectionName(world, node, adapter);
-    const of = (key: 'address' | 'mask' | 'gateway' | 'preferred') =>
-      t(`consoles-windows:network.tcpip.${key}`);
-    const sheet = t('consoles-windows:network.properties.title', { name });
-    const status = t('consoles-windows:network.state.title', { name });
-    const isPrivate = settings.gateway === '' && settings.dns.length === 0;
-    return {
-      node,
-      console: 'network-connections',
-      valuesReason: t(isPrivate ? 'coach:values.privateAddress' : 'coach:values.publicAddress'),
-      select: [name],
-      menu: [t('consoles-windows:common.file'), t('consoles-windows:network.menu.properties')],
-      dialogs: [
-        status,
-        sheet,
-        t('consoles-windows:network.tcpip.title'),
-        t('consoles-windows:network.error.title'),
-      ],
-      fields: [
-        {
-          kind: 'radio',
-          label: t('consoles-windows:network.tcpip.fixed'),
-          why: t('coach:field.staticAddress'),
-        },
-        address(
-          of('address'),
-          settings.address,
-          t(isPrivate ? 'coach:field.privateAddress' : 'coach:field.publicAddress'),
-        ),
-        address(of('mask'), settings.mask, t('coach:field.mask')),
-        ...(settings.gateway === ''
-          ? []
-          : [address(of('gateway'), settings.gateway, t('coach:field.gateway'))]),
-        ...settings.dns.slice(0, 1).map((server) => address(of('preferred'), server, t('coach:field.dns'))),
-        {
-          kind: 'open',
-          button: t('consoles-windows:network.properties.tcpipProperties'),
-          line: t('consoles-windows:network.properties.item.tcpip'),
-          value: describeStaticAddress({ ...settings, preferredDns: settings.dns[0] ?? '' }, translate),
-        },
-      ],
-    };
-  },
-  setConnectionEnabled: ({ node, adapter, enabled }, world) => ({
-    node,
-    console: 'network-connections',
-    select: [getConnectionName(world, node, adapter)],
-    menu: [
-      t('consoles-windows:common.file'),
-      t(`consoles-windows:network.menu.${enabled ? 'enable' : 'disable'}`),
-    ],
-    dialogs: [],
-  }),
+  configureConnection: buildAddressPath,
+  setConnectionEnabled: buildEnablePath,
   initialiseDisk: ({ node, disk }) =>
     diskPath(
       node,
@@ -220,7 +177,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     const of = (key: 'fullName' | 'logonName' | 'password' | 'confirm' | 'mustChange' | 'neverExpires') =>
       t(`consoles-windows:users.wizard.${key}`);
     return {
-      node: rows(world, 'node')[0]?.name ?? '',
+      node: findAdminNode(world),
       console: 'users-and-computers',
       select: [t('consoles-windows:users.container.users')],
       menu: [
@@ -292,9 +249,9 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
       : null,
   resumeNode: ({ node }, world) =>
     clusterPath(world, { title: '', select: [node], menu: file(t('consoles-cluadmin:menu.resumeNode')) }),
-  // Switches can be given only at a command prompt.
+  // Cluster Administrator has no field for switches, and it can connect only to a running cluster.
   startClusterService: ({ node, switches }, world) =>
-    switches === undefined
+    switches === undefined && listActiveMembers(world).length > 0
       ? clusterPath(world, {
           title: '',
           select: [node],
@@ -324,6 +281,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
           (value) => ({ kind: 'take', value, why: t('coach:field.dependency', { name: value }) }) as const,
         ),
         ...parameterFields(command),
+        ...diskField(world, command),
       ],
     }),
   changeResourceGroup: ({ resource, group }, world) =>
@@ -345,7 +303,13 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   },
   onlineGroup: ({ group }, world) => groupPath(world, group, t('consoles-cluadmin:menu.bringOnline')),
   offlineGroup: ({ group }, world) => groupPath(world, group, t('consoles-cluadmin:menu.takeOffline')),
-  moveGroup: ({ group, to }, world) => groupPath(world, group, t('consoles-cluadmin:menu.moveGroup'), to),
+  moveGroup: ({ group, to }, world) =>
+    groupPath(
+      world,
+      group,
+      t('consoles-cluadmin:menu.moveGroup'),
+      to || t('consoles-cluadmin:menu.bestPossible'),
+    ),
   upgradeVirtualServer: ({ resource }, world) =>
     clusterPath(world, {
       title: '',

@@ -2,15 +2,26 @@ import { t } from '#i18n';
 import { type ConsolePath, type GuidedField, startMenuFolderByConsole } from './console-path-model.ts';
 import type { GuidedValue, Summary } from './guidance.ts';
 
-export const getConsoleTitle = ({ console }: ConsolePath): string =>
+type ConsoleOnNode = Pick<ConsolePath, 'node' | 'console'>;
+
+export const getConsoleTitle = ({ console }: Pick<ConsolePath, 'console'>): string =>
   t(`consoles-cluadmin:desktop.console.${console}`);
 
-export function listStartMenuEntries(path: ConsolePath): readonly string[] {
-  const folder = t(`consoles-cluadmin:desktop.folder.${startMenuFolderByConsole[path.console]}`);
-  const isSetup = path.console === 'exchange-setup';
+/** The folders that lead to each Start menu folder that is not at the top level. */
+const parentFolders = {
+  accessories: ['allPrograms'],
+  systemTools: ['allPrograms', 'accessories'],
+  microsoftExchange: ['allPrograms'],
+  goexchange: ['allPrograms'],
+} as const;
+
+export function listStartMenuEntries(path: ConsoleOnNode): readonly string[] {
+  const folder = startMenuFolderByConsole[path.console];
+  const parents = folder in parentFolders ? parentFolders[folder as keyof typeof parentFolders] : [];
+  const isSetup = path.console === 'exchange-setup' || path.console === 'windows-setup';
   return [
     t('ui:taskbar.start'),
-    folder,
+    ...[...parents, folder].map((id) => t(`consoles-cluadmin:desktop.folder.${id}`)),
     isSetup ? t('consoles-cluadmin:desktop.setup') : getConsoleTitle(path),
   ];
 }
@@ -22,13 +33,13 @@ const formatPath = (entries: readonly string[]): string =>
   entries.map((name) => t('coach:quoted', { name: name.replace(/\.\.\.$/, '') })).join(' > ');
 
 /** Summarizes the way from anywhere in the game to the console. */
-export const summarizeLaunch = (path: ConsolePath): Summary => ({
+export const summarizeLaunch = (path: ConsoleOnNode): Summary => ({
   what: t('coach:summary.launch', { node: path.node, path: formatPath(listStartMenuEntries(path)) }),
 });
 
 /** Summarizes the way from the console's window to the command. */
-export const summarizeMenu = ({ select = [], menu = [] }: ConsolePath): Summary => ({
-  what: t('coach:summary.menu', { item: formatPath(select), path: formatPath(menu) }),
+export const summarizeMenu = ({ expand = [], select = [], menu = [] }: ConsolePath): Summary => ({
+  what: t('coach:summary.menu', { item: formatPath([...expand, ...select]), path: formatPath(menu) }),
 });
 
 function toValue(field: GuidedField, fields: readonly GuidedField[]): Omit<GuidedValue, 'isCurrent'> | null {

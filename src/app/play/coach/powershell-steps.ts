@@ -1,5 +1,7 @@
 import type { Command, CommandOf, CommandType, World } from '#domain';
-import { CUMULATIVE_UPDATE_ID, getGenerationRules, isWindowsRunning, rows } from '#domain/selectors';
+import { CUMULATIVE_UPDATE_ID, getGenerationRules } from '#domain/selectors';
+import { findAdminNode, findOwnNode } from './command-targets.ts';
+import { listPromptLines } from './prompt-steps.ts';
 
 /** A line to type, and the server on which to type it. */
 export interface PowerShellStep {
@@ -25,6 +27,29 @@ function formatWitness({ witness }: CommandOf<'setWitness'>): string {
 
 const failbackNames = { immediate: 'Immediate', policy: 'Policy' };
 
+const startSwitches = { forceQuorum: ' -ForceQuorum', preventQuorum: ' -PreventQuorum' };
+
+/** Formats an assignment to each property that has a value. */
+const assign = (
+  object: string,
+  properties: Readonly<Record<string, number | undefined>>,
+): readonly string[] =>
+  Object.entries(properties).flatMap(([name, value]) =>
+    value === undefined ? [] : `(${object}).${name} = ${value}`,
+  );
+
+const formatGroupProperties: Formatter<'setGroupProperties'> = (command) => {
+  const { group, preferredOwners = [], failoverThreshold, failoverPeriodHours } = command;
+  const owners = `Set-ClusterOwnerNode -Group ${quote(group)} -Owners ${formatList(preferredOwners)}`;
+  return [
+    ...(preferredOwners.length === 0 ? [] : [owners]),
+    ...assign(`Get-ClusterGroup ${quote(group)}`, {
+      FailoverThreshold: failoverThreshold,
+      FailoverPeriod: failoverPeriodHours,
+    }),
+  ].join('; ');
+};
+
 const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
   validateCluster: ({ nodes, include, ignore }) =>
     `Test-Cluster -Node ${formatList(nodes)}${optional('Include', formatList(include))}${optional('Ignore', formatList(ignore))}`,
@@ -44,16 +69,43 @@ const formatters: { readonly [T in CommandType]?: Formatter<T> } = {
   restartComputer: ({ node }) => `Restart-Computer ${node} -Force`,
   resumeClusterNode: ({ node, failback }) =>
     `Resume-ClusterNode ${node}${optional('Failback', failback && failbackNames[failback])}`,
+  onlineGroup: ({ group }) => `Start-ClusterGroup ${quote(group)}`,
+  offlineGroup: ({ group }) => `Stop-ClusterGroup ${quote(group)}`,
+  setGroupProperties: formatGroupProperties,
+  addNode: ({ node }) => `Add-ClusterNode ${node}`,
+  startClusterNode: ({ node, mode, clearQuarantine }) =>
+    `Start-ClusterNode ${node}${mode === undefined ? '' : startSwitches[mode]}${optional('ClearQuarantine', clearQuarantine)}`,
+  stopClusterNode: ({ node }) => `Stop-ClusterNode ${node}`,
+  setNodeWeight: ({ node, weight }) => `(Get-ClusterNode ${node}).NodeWeight = ${weight}`,
+  setMembershipSettings: (command) =>
+    assign('Get-Cluster', {
+      SameSubnetThreshold: command.sameSubnetThreshold,
+      QuarantineThreshold: command.quarantineThreshold,
+      QuarantineDuration: command.quarantineDurationSeconds,
+    }).join('; '),
 };
+
+/** These commands have no cmdlet, but PowerShell runs the same programs as the command prompt. */
+const programCommands: readonly CommandType[] = [
+  'configureConnection',
+  'setConnectionEnabled',
+  'synchronizeClock',
+  'addDnsRecord',
+  'deleteDnsRecord',
+  'refreshGroupPolicy',
+];
+
+/** These commands name a node, but need a connection to the cluster, which that node may lack. */
+const clusterCommands: readonly CommandType[] = ['addNode', 'setNodeWeight', 'resumeClusterNode'];
 
 /** Returns the line that issues a command, or null if there is none or the servers have no PowerShell. */
 export function findPowerShellStep(world: World, command: Command): PowerShellStep | null {
+  if (getGenerationRules(world).shell !== 'powershell') return null;
   const format = formatters[command.type] as Formatter<CommandType> | undefined;
-  const line = format?.(command);
-  if (!line || getGenerationRules(world).shell !== 'powershell') return null;
-  const node =
-    'node' in command
-      ? command.node
-      : rows(world, 'node').find(({ id }) => isWindowsRunning(world, id))?.name;
-  return node ? { node, line } : null;
+  const line = programCommands.includes(command.type)
+    ? listPromptLines(world, command).join('; ')
+    : format?.(command);
+  const own = findOwnNode(world, command);
+  const node = clusterCommands.includes(command.type) ? findAdminNode(world, own) : own;
+  return line && node ? { node, line } : null;
 }

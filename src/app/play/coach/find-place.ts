@@ -1,0 +1,65 @@
+import type { Command, World } from '#domain';
+import { findFaultSpec, findPart, getGenerationRules } from '#domain/selectors';
+import { t } from '#i18n';
+import type { ConsoleId } from '#levels';
+import { getUsualPlace, type Place } from './command-places.ts';
+import { findAdminNode, findCommandDevice, findOwnNode, listActiveMembers } from './command-targets.ts';
+import { startMenuFolderByConsole } from './console-path-model.ts';
+import { getConsoleTitle } from './console-summary.ts';
+import { findPowerShellStep } from './powershell-steps.ts';
+import { listPromptLines } from './prompt-steps.ts';
+import { findCallOption } from './task-values.ts';
+
+/** The consoles that a level lists. If they are not given, every console counts as available. */
+export type Tools = readonly ConsoleId[] | undefined;
+
+export const isConsole = (place: Place): place is ConsoleId => place in startMenuFolderByConsole;
+
+/** A fault that has occurred adds the consoles that its repair needs to those of the level. */
+const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
+  tools === undefined ||
+  tools.includes(id) ||
+  events.some(
+    (event) => event.type === 'fault.struck' && findFaultSpec(event.data.faultKind)?.consoles?.includes(id),
+  );
+
+/** Returns where to issue a command, or null if the level offers no way to issue it. */
+export function findPlace(world: World, command: Command, tools?: Tools): Place | null {
+  if (findPowerShellStep(world, command) !== null) return 'powershell';
+  if (command.type === 'callTechnician' && findCallOption(world, command) === undefined) return null;
+  const usual = getUsualPlace(command);
+  if (usual === null || !isConsole(usual)) return usual;
+  if (getGenerationRules(world).isServerCore) return usual === 'powershell' ? usual : null;
+  const hasLines = isOffered(world, 'command-prompt', tools) && listPromptLines(world, command).length > 0;
+  // Cluster Administrator can connect only to a running cluster.
+  const cannotConnect = usual === 'cluster-administrator' && listActiveMembers(world).length === 0;
+  if (isOffered(world, usual, tools) && !(cannotConnect && hasLines)) return usual;
+  return hasLines ? 'command-prompt' : null;
+}
+
+/** Returns the server on which to open a console for a command. */
+export function findConsoleNode(world: World, command: Command, id: ConsoleId): string {
+  if (id === 'cluster-administrator' && command.type !== 'createCluster') return findAdminNode(world);
+  return findPowerShellStep(world, command)?.node ?? findOwnNode(world, command);
+}
+
+/** Returns the side of the rack on which a command's port, button or part is. */
+export function findRackSide(world: World, command: Command): 'front' | 'rear' {
+  if (command.type === 'connectCable' || command.type === 'disconnectCable') return 'rear';
+  return 'part' in command && findPart(world, command.part)?.kind !== 'drive' ? 'rear' : 'front';
+}
+
+/** Names the tool or place for a command and its server or device, without giving away the action. */
+export function describePlace(world: World, command: Command, tools?: Tools): string {
+  const place = findPlace(world, command, tools);
+  if (place === null) return t('coach:place.none');
+  if (isConsole(place))
+    return t('coach:place.console', {
+      console: getConsoleTitle({ console: place }),
+      node: findConsoleNode(world, command, place),
+    });
+  const device = findCommandDevice(world, command)?.name ?? '';
+  if (place !== 'rack') return t(`coach:place.${place}`, { device });
+  const isCabling = command.type === 'connectCable' || command.type === 'disconnectCable';
+  return t(`coach:place.${isCabling ? 'cabling' : findRackSide(world, command)}`, { device });
+}
