@@ -13,8 +13,10 @@ import { isScoreCurrent, updateScore } from './score-updates.ts';
 /** Published to make every server end its pauses, because an instructor may have just fixed their cause. */
 export const RETRY_MESSAGE = 'retryGrades';
 
-/** The pause between two checks for new results. Moodle rejects a second score within the same second. */
+/** How often to check for new results. */
 const POLL_MS = 2000;
+/** The least pause after a check, because Moodle rejects a second score within the same second. */
+const MIN_PAUSE_MS = 1000;
 /** The initial and maximum retry delays after a failure. */
 const RETRY_MS = { first: 5000, longest: 3_600_000 };
 /** The HTTP statuses with which a platform rejects one particular grade. */
@@ -43,32 +45,33 @@ export class GradePassback {
   private readonly context: LtiContext;
   /** Retry delays after failed deliveries, by platform, or by seat if only one learner is affected. */
   private readonly pauses = new Map<string, Pause>();
-  private readonly timer: ReturnType<typeof setTimeout>;
+  private readonly timer: ReturnType<typeof setInterval>;
   /** The seats whose scores are being computed in the background. */
   private readonly evaluating = new Set<string>();
   private polling: Promise<void> | null = null;
-  private isClosed = false;
+  private polledAt = 0;
 
   constructor(context: LtiContext) {
     this.context = context;
     context.services.store.database.subscribe((message) => {
       if (message === RETRY_MESSAGE) this.pauses.clear();
     });
-    this.timer = setTimeout(() => {
-      this.polling = this.poll()
+    this.timer = setInterval(() => {
+      if (Math.abs(Date.now() - this.polledAt) < MIN_PAUSE_MS) return;
+      this.polling ??= this.poll()
         // Results that could not be read or verified are retried at the next poll.
         .catch((error) =>
           context.warn(`Grades could not be processed: ${describeError(error)}. They will be retried.`),
         )
         .finally(() => {
-          if (!this.isClosed) this.timer.refresh();
+          this.polling = null;
+          this.polledAt = Date.now();
         });
     }, POLL_MS);
   }
 
   async close(): Promise<void> {
-    this.isClosed = true;
-    clearTimeout(this.timer);
+    clearInterval(this.timer);
     await this.polling;
   }
 
