@@ -80,22 +80,15 @@ objectives:
             - after: feed
               steps: [{ do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: PDU-A/out4 } }]
           fixed: [{ kind: nodeCabled, node: NODE2, cables: power }]
-          fix:
-            - { do: { type: disconnectCable, port: NODE2/psu2 } }
-            - { do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: UPS-A/out4 } }
         - id: wrong-device
           leaveOut: [network]
           insert:
             - after: network
               steps: [{ do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: DC1/nic2 } }]
           fixed: [{ kind: nodeCabled, node: NODE2, cables: network }]
-          fix:
-            - { do: { type: disconnectCable, port: NODE2/nic1 } }
-            - { do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: LAN-SW1/3 } }
         - id: one-path
           leaveOut: [path]
           fixed: [{ kind: nodeCabled, node: NODE2, cables: storage }]
-          fix: [{ do: { type: connectCable, cableKind: fc, from: NODE2/hba2, to: ARRAY1/b1 } }]
   - id: start
     need: { kind: nodeRunning, node: NODE1 }
     after: [second-node]

@@ -145,18 +145,6 @@ objectives:
                     registerInDns: false
                     netbios: false
           fixed: [{ kind: connection, node: NODE2, address: 192.168.10.2, mask: 255.255.255.0 }]
-          fix:
-            - do:
-                type: configureConnection
-                node: NODE2
-                adapter: nic2
-                name: Private
-                address: 192.168.10.2
-                mask: 255.255.255.0
-                gateway: ""
-                dns: []
-                registerInDns: false
-                netbios: false
         - id: wrong-dns
           leaveOut: [public]
           insert:
@@ -176,24 +164,11 @@ objectives:
                     netbios: true
           fixed:
             - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
-          fix:
-            - do:
-                type: configureConnection
-                node: NODE2
-                adapter: nic1
-                name: Public
-                address: 10.1.0.22
-                mask: 255.255.0.0
-                gateway: 10.1.0.1
-                dns: [10.1.0.10]
-                registerInDns: true
-                netbios: true
         - id: disabled
           insert:
             - after: private
               steps: [{ do: { type: setConnectionEnabled, node: NODE2, adapter: nic2, enabled: false } }]
           fixed: [{ kind: nodeNetworked, node: NODE2 }]
-          fix: [{ do: { type: setConnectionEnabled, node: NODE2, adapter: nic2, enabled: true } }]
   - id: test
     need: { kind: runsOnOnePath, node: NODE1, cables: network, port: NODE1/nic1 }
     after: [second-node]

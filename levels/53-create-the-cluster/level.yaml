@@ -102,7 +102,6 @@ objectives:
               steps:
                 - do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: FAT32, label: Quorum, letter: Q }
           fixed: [{ kind: volume, disk: 1, letter: Q }]
-          fix: [{ do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: NTFS, label: Quorum, letter: Q } }]
         - id: wrong-letter
           leaveOut: [data]
           insert:
@@ -110,7 +109,6 @@ objectives:
               steps:
                 - do: { type: formatVolume, node: NODE1, disk: 2, fileSystem: NTFS, label: Exchange, letter: E }
           fixed: [{ kind: volume, disk: 2, letter: S }]
-          fix: [{ do: { type: changeDriveLetter, node: NODE1, disk: 2, letter: S } }]
   # A milestone, because the test shuts down a node.
   - id: second-node
     need: { kind: clusterFormed, nodes: 2 }
@@ -125,11 +123,9 @@ objectives:
         - id: paused
           insert: [{ after: add, steps: [{ patience: 5m, do: { type: pauseNode, node: NODE2 } }] }]
           fixed: [{ kind: nodeReady, node: NODE2 }]
-          fix: [{ do: { type: resumeNode, node: NODE2 } }]
         - id: service-stopped
           insert: [{ after: add, steps: [{ wait: 30s, patience: 5m, do: { type: stopClusterService, node: NODE2 } }] }]
           fixed: [{ kind: nodeReady, node: NODE2 }]
-          fix: [{ patience: 5m, do: { type: startClusterService, node: NODE2 } }]
   - id: test
     need: { kind: groupOnline, group: Cluster Group, on: [NODE2], whileDown: NODE1 }
     after: [second-node]

@@ -95,11 +95,9 @@ objectives:
         - id: msdtc-offline
           insert: [{ after: setup, steps: [{ do: { type: offlineResource, resource: MSDTC } }] }]
           fixed: [{ kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator }]
-          fix: [{ do: { type: onlineResource, resource: MSDTC } }]
         - id: paused
           insert: [{ after: start, steps: [{ do: { type: pauseNode, node: NODE1 } }] }]
           fixed: [{ kind: nodeReady, node: NODE1 }]
-          fix: [{ do: { type: resumeNode, node: NODE1 } }]
   - id: test
     need: { kind: groupOnline, group: Cluster Group, on: [NODE1], moved: true }
     after: [second-node]

@@ -60,6 +60,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
       '**/*{design,challenge,failure-test,turns}*',
     ],
     'src/domain/failover': ['levels/{current-lab*,patch-script}', 'properties/dynamic-quorum'],
+    'src/session/{help,repairs}': ['unit/coach/*', 'properties/help', 'e2e/help', 'levels/current-labs'],
     'src/session': ['unit/session/*', 'levels/pace', 'modes/*'],
     'src/{kernel,domain,session}': [
       'unit/{domain,procedures}/**',
@@ -89,7 +90,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/{rack,audio,app/play/rack-room}': ['e2e/{rack-*,hardware-labs,repair-by-keyboard}'],
     'src/{cluster-view,app/play/cluster-view}': ['**/*-{view,views}'],
-    'src/app/play/coach': ['unit/coach/*', 'e2e/{*coach,first-*}'],
+    'src/app/{play/coach,play/room/help,game/help}': ['unit/coach/*', 'e2e/{help,*coach,first-*}'],
     'src/app/play': [
       'e2e/{screens-room,verdict,*debrief,counterfactual,inspector,failure-test,on-call,gradual-panels}',
       'e2e/{first-*,interface-edge-cases,current-lab-wording}',

@@ -1,5 +1,6 @@
 export { isClueVisible } from './clue-visibility.ts';
 export { compileLevelFiles, compileParsedLevel, compileWithoutSimulation } from './compile-level-files.ts';
+export { type DeadEnd, findDeadEnds } from './dead-ends.ts';
 export { editYaml } from './edit-yaml.ts';
 export { compileForEditorPlayMode, type EditorPlayMode, editorPlayModes } from './editor-play-mode.ts';
 export { findSilverAndBronzeRuns, recordFaultyRun } from './faulty-runs.ts';
@@ -11,6 +12,7 @@ export { checkHandoverLaws } from './laws/check-handover.ts';
 export { checkFaultyRuns, type LawCheck, listSeedsCoveringVariants } from './laws/check-laws.ts';
 export { checkEquivalentDesigns } from './laws/equivalent-designs.ts';
 export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
+export { listMistakenStates, type MistakenState } from './mistaken-states.ts';
 export { createBlankLevelFiles } from './new-level.ts';
 export { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
 export { MIN_LAB_DEADLINE_MS, recordRepair } from './record-repair.ts';

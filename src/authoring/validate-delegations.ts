@@ -1,6 +1,14 @@
 import { findDelegation } from '#domain/selectors';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
-import { createSession, runStepwise, type ScriptTarget, type Session, sessionToScriptTarget } from '#session';
+import {
+  createSession,
+  followHelp,
+  getActor,
+  runStepwise,
+  type ScriptTarget,
+  type Session,
+  sessionToScriptTarget,
+} from '#session';
 import type { ValidationCode, ValidationFinding } from './validation.ts';
 
 /** The number of seeds on which to look for each of a colleague's mistakes. */
@@ -16,7 +24,7 @@ interface Outcome {
 
 /** Plays a script, but neither submits a step nor advances the clock once `isDone` is true. */
 function playUntil(session: Session, script: readonly CompiledScriptStep[], isDone: () => boolean): void {
-  const target = sessionToScriptTarget(session);
+  const target = sessionToScriptTarget(session, getActor);
   const guarded: ScriptTarget = {
     ...target,
     submit: (command) => (isDone() ? target.query(command) : target.submit(command)),
@@ -25,7 +33,7 @@ function playUntil(session: Session, script: readonly CompiledScriptStep[], isDo
   for (const _ of runStepwise(guarded, script, session.level.setup.deadlineMs)) if (isDone()) return;
 }
 
-/** Follows the reference solution to the offer, accepts it, and corrects the mistake with its `fix` steps. */
+/** Follows the reference solution to the offer, accepts it, and corrects the mistake as Help says. */
 function playDelegation(level: CompiledLevel, objective: string, seed: number): Outcome {
   const session = createSession({ level, seed });
   const ask = { type: 'askColleague', objective } as const;
@@ -38,12 +46,11 @@ function playDelegation(level: CompiledLevel, objective: string, seed: number): 
   if (skipped !== undefined) return { mistake, problem: 'colleagueStepRefused', ...skipped.data };
   if (mistake === '') return { mistake };
   if (read()?.state !== 'flawed') return { mistake, problem: 'colleagueMistakeMissing' };
-  const fix = level.colleagueFixes?.find((one) => one.objective === objective && one.mistake === mistake);
-  playUntil(session, fix?.script ?? [], () => read()?.state === 'done');
+  followHelp(session, { isEnough: () => read()?.state === 'done' });
   return read()?.state === 'done' ? { mistake } : { mistake, problem: 'colleagueMistakeStays' };
 }
 
-/** Checks that each colleague is offered, makes each mistake, and can be corrected as the level says. */
+/** Checks that each colleague is offered, makes each mistake, and that Help can correct it. */
 export function findDelegationProblems(level: CompiledLevel): readonly ValidationFinding[] {
   return (level.setup.delegations ?? []).flatMap(({ objective, scripts }) => {
     const findings = new Map<string, ValidationFinding | null>();

@@ -16,10 +16,14 @@ import {
 } from '#levels';
 import {
   analyzeRunStepwise,
+  canPlanHelp,
   createSession,
   filterByVariants,
+  followHelp,
+  type HelpCounts,
   type RunAnalysis,
   runScript,
+  runScriptAsTrainee,
   type ScriptResult,
   type Session,
 } from '#session';
@@ -44,6 +48,8 @@ export interface PlayOptions extends JsonOption {
   readonly seed: number;
   /** Simulated time in milliseconds. */
   readonly until?: number;
+  /** The simulated time from which the script is ignored and Help is followed, in milliseconds. */
+  readonly helpFrom?: number;
 }
 
 /**
@@ -70,33 +76,68 @@ export async function runPlayCommand(
   return playSession(createSession({ level: level.value, seed }), options, output);
 }
 
-function playSession(session: Session, options: PlayOptions, output: Output): number {
-  const { until: untilMs, json, save } = options;
-  const { level } = session;
-  const script = chooseScript(level, options);
+function playSession(start: Session, options: PlayOptions, output: Output): number {
+  const { until: untilMs, helpFrom, json, save } = options;
+  const script = chooseScript(start.level, options);
   if (!script.ok) return reportLoadError(output, script.error);
-  const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + WRAP_UP_MS + 1);
-  const writeSave = () =>
+  if (helpFrom !== undefined && !canPlanHelp(start))
+    return reportUsageError(output, {
+      message: 'Help has no next step for this level.',
+      remedy: 'Use --help-from with a lab or case whose solution completes it.',
+    });
+  const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, start.level.setup.deadlineMs + WRAP_UP_MS + 1);
+  const writeSave = (session: Session) =>
     save === undefined || writeOutputFile(save, JSON.stringify(withProductVersion(session.save())), output);
-  let run: ScriptResult;
+  let played: PlayedRun;
   try {
-    run = runScript(session, script.value, limit);
+    played =
+      helpFrom === undefined
+        ? playScript(start, script.value, limit)
+        : playWithHelp(start, script.value, helpFrom, limit);
   } catch (error) {
     // The session is intact up to the step that failed.
-    writeSave();
+    writeSave(start);
     throw error;
   }
-  if (!writeSave()) return exitCodes.badInput;
+  const { session, refused, help } = played;
+  if (!writeSave(session)) return exitCodes.badInput;
   const report = session.report();
   if (json)
-    output.line(JSON.stringify(toJson(session, { ...report, ...exhaust(analyzeRunStepwise(session)) })));
+    output.line(JSON.stringify(toJson(played, { ...report, ...exhaust(analyzeRunStepwise(session)) })));
   else {
     printResult(output, session);
     printAnalysis(output, exhaust(analyzeRunStepwise(session)));
-    printRejections(output, [...run.refused, ...rejectRemainingSteps(session, script.value, run)]);
+    printRejections(output, refused);
+    if (help)
+      output.line(
+        `Help            actions: ${help.actions}, undone: ${help.undone}, restarts: ${help.restarts}`,
+      );
     output.line(`Hash            ${session.hash()}`);
   }
   return report.outcome === 'won' ? exitCodes.ok : exitCodes.notWon;
+}
+
+interface PlayedRun {
+  /** A new session if Help has asked for a restart. */
+  readonly session: Session;
+  readonly refused: ScriptResult['refused'];
+  readonly help?: HelpCounts;
+}
+
+function playScript(session: Session, script: readonly CompiledScriptStep[], untilMs: number): PlayedRun {
+  const run = runScript(session, script, untilMs);
+  return { session, refused: [...run.refused, ...rejectRemainingSteps(session, script, run)] };
+}
+
+function playWithHelp(
+  start: Session,
+  script: readonly CompiledScriptStep[],
+  fromMs: number,
+  untilMs: number,
+): PlayedRun {
+  const { refused } = runScriptAsTrainee(start, script, Math.min(fromMs, untilMs));
+  const { session, actions, undone, restarts } = followHelp(start, { untilMs });
+  return { session, refused, help: { actions, undone, restarts } };
 }
 
 /** Reports why a level could not be loaded. */
@@ -148,9 +189,16 @@ function asStep(step: unknown): unknown {
   return isCommand ? { do: step } : step;
 }
 
-function toJson(session: Session, report: ScoreReport & RunAnalysis): unknown {
+function toJson({ session, help }: PlayedRun, report: ScoreReport & RunAnalysis): unknown {
   const { world } = session.frame();
-  return { outcome: report.outcome, seed: report.seed, hash: session.hash(), report, events: world.events };
+  return {
+    outcome: report.outcome,
+    seed: report.seed,
+    hash: session.hash(),
+    report,
+    events: world.events,
+    help,
+  };
 }
 
 /** Returns the rejections for steps that were still pending when the run ended. */

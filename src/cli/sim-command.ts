@@ -39,6 +39,7 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
     )
     .option('--seed <number>', 'random seed', createIntegerParser(0, 0xffffffff), 1)
     .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
+    .option('--help-from <duration>', 'from this simulated time on, do only what Help says', parseDurationMs)
     .option('--save <file>', 'write the run to a save file for the game, replay, stress or --from')
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = level completed, 1 = level not completed, 2 = invalid input.')
@@ -121,7 +122,7 @@ function addYearCommand(sim: Command, invocation: CliInvocation): void {
 function addValidationCommands(sim: Command, invocation: CliInvocation): void {
   sim
     .command('levels')
-    .description('Validate levels against the simulator.')
+    .description('Validate levels against the simulator, and list their dead ends.')
     .argument('[levels...]', 'level IDs or folders (default: all built-in levels)')
     .option(
       '--seeds <count>',

@@ -13,6 +13,7 @@ import { listBuiltInLevelIds, loadLevel } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
 import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { instantiateLevel } from '#session';
+import { reportDeadEnds } from './dead-ends.ts';
 import { reportUncheckedValues, reportUnequalDesigns } from './law-notes.ts';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
@@ -98,6 +99,7 @@ function validateAndReport(
   for (const error of faults) output.error(`  ${describeLevelValidationFinding(error, translateEnglish)}`);
   for (const remark of remarks)
     output.line(`  Note: ${describeLevelValidationFinding(remark, translateEnglish)}`);
+  if (faults.length === 0) reportDeadEnds(level, output);
   if (checks !== null) {
     reportLawChecks(checks, output);
     reportUncheckedValues(level, output);

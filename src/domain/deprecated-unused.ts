@@ -9,7 +9,7 @@ export type {
 } from './cluster/world.ts';
 export type { BaseCommand, CommandPayload, CommandSpec } from './core/command-spec.ts';
 export type { Severity } from './core/domain-event.ts';
-export { type AccountId, type EntityId, type FaultId, nameFromId, type StoreId } from './core/ids.ts';
+export { type AccountId, type EntityId, nameFromId, type StoreId } from './core/ids.ts';
 export type { Entities, EntityKind } from './core/world.ts';
 export type { ChallengeState } from './design/world.ts';
 export type {

@@ -37,6 +37,7 @@ export {
   type DiskId,
   deviceId,
   type EvsId,
+  type FaultId,
   type GroupId,
   type JobId,
   type NetworkId,

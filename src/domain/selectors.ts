@@ -362,6 +362,7 @@ export {
 export { countRecentFailovers } from './cluster/groups/failover.ts';
 export { defaultFailoverPolicy } from './cluster/groups/group-policy.ts';
 export { quorumResource } from './cluster/members.ts';
+export { findForceQuorumValue } from './cluster/membership/forced-quorum.ts';
 export { isQuorumDefended } from './cluster/membership/quorum-actions.ts';
 export { quorumKind } from './cluster/membership/quorum-kind.ts';
 export { tallyVotes } from './cluster/membership/quorum-votes.ts';
@@ -626,7 +627,7 @@ export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';
 export { listInjectedFaults } from './run/faults/injected-faults.ts';
 export { canLoseMail, canTraineeRepair } from './run/faults/repairability.ts';
-export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
+export { findTechnicianCallOption, listTechnicianCallOptions } from './run/faults/technician-calls.ts';
 export type { InjectedFault } from './run/goal.ts';
 export {
   type DiagnosedIncident,
@@ -658,13 +659,25 @@ export { listLatentDefects } from './run/latent-defects.ts';
 export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
 export type { MissingPart, MissingPartCode } from './run/objectives/missing-part.ts';
-export { isObjectiveUnlocked, listVisibleMissingParts } from './run/objectives/objective-status.ts';
+export {
+  isObjectiveUnlocked,
+  listOpenMissingParts,
+  listVisibleMissingParts,
+} from './run/objectives/objective-status.ts';
 export { type ConditionProgress, getConditionProgress, type StepCondition } from './run/progress.ts';
 export { isSettling } from './run/recovery-phase.ts';
+export { listRedundancyWeaknesses } from './run/redundancy-progress.ts';
 export { type DisplayedRisk, listCurrentRiskReasons, toDisplayedRisks } from './run/risk.ts';
 export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
 export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
-export { listNeglectedServices, listWork, SHORT_WAIT_MS, type Work, type WorkKind } from './run/work.ts';
+export {
+  isColleagueWorking,
+  listNeglectedServices,
+  listWork,
+  SHORT_WAIT_MS,
+  type Work,
+  type WorkKind,
+} from './run/work.ts';
 
 // Names from earlier releases
 
@@ -698,6 +711,7 @@ export { beganBeforeHandover } from './core/rules-version.ts';
 export * from './deprecated-selectors.ts';
 export { storageGroupNames } from './exchange/new-stores.ts';
 export { CUMULATIVE_UPDATE_ID, getUpdateStatus } from './failover/commands/install-update.ts';
+export { defaultMembershipSettings } from './failover/commands/set-membership-settings.ts';
 export { findLatestValidation, listValidationReports } from './failover/commands/validate-cluster.ts';
 export { getDrainStatus } from './failover/drain-actions.ts';
 export { listFileServers } from './failover/file-servers.ts';

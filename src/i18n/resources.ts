@@ -35,6 +35,7 @@ import type glossary from './locales/en/glossary.json';
 import type grading from './locales/en/grading.json';
 import type handbook from './locales/en/handbook.json';
 import type handout from './locales/en/handout.json';
+import type hints from './locales/en/hints.json';
 import type incident from './locales/en/incident.json';
 import type inspector from './locales/en/inspector.json';
 import type lab from './locales/en/lab.json';
@@ -118,6 +119,7 @@ export interface Resources {
   reasons: typeof reasons;
   'case-coach': typeof caseCoach;
   coach: typeof coach;
+  hints: typeof hints;
   challenge: typeof challenge;
   year: typeof year;
   proposals: typeof proposals;

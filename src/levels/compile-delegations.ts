@@ -25,7 +25,8 @@ export function compileDelegations(
       const path = [...base, 'mistakes', position];
       if (colleague.mistakes.findIndex((one) => one.id === id) < position)
         errors.add([...path, 'id'], 'name.duplicate', { name: id });
-      fixes.push({ objective, mistake: id, script: compileSteps(fix, [...path, 'fix'], errors) });
+      if (fix !== undefined)
+        fixes.push({ objective, mistake: id, script: compileSteps(fix, [...path, 'fix'], errors) });
       const { script } = compileScriptVariation(entry, correct, path, errors);
       return { steps: toDelegatedSteps(script), mistake: { id, fixed } };
     });

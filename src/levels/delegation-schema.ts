@@ -34,7 +34,8 @@ export const delegationSchema = z
             ),
           fix: scriptStepsSchema
             .min(1)
-            .describe('The steps that correct the mistake. The coach follows them.'),
+            .optional()
+            .describe('The steps that correct the mistake, if Help has no repair for it.'),
         }),
       )
       .max(10)

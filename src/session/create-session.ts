@@ -22,7 +22,7 @@ import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
 import { createSavedHistory } from './saved-history.ts';
 import { scoreRun } from './scoring/score-run.ts';
-import type { Frame, RunStateAtMigration, SavedHistory, SaveFile, Session } from './session-types.ts';
+import type { Frame, ResumableRun, RunStateAtMigration, SavedHistory, Session } from './session-types.ts';
 import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
 import { isPermanentCommand, isStrictYear } from './year/year-level.ts';
 
@@ -81,7 +81,7 @@ export function restoreSessionFromLog(
 }
 
 /** Resumes from the world in a save that uses the current rules. The log is not replayed. */
-export function resumeSession(save: SaveFile): Session {
+export function resumeSession(save: ResumableRun): Session {
   const { level, seed, world, log, base, report, takenBack = 0 } = save;
   const savedHistory = createSavedHistory(save);
   const timeline = Timeline.from({ world, logLength: log.length }, savedHistory.listCheckpoints);

@@ -100,6 +100,16 @@ export {
 } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
+export { canPlanHelp, hidesCauses } from './help/availability.ts';
+export { type Clues, getClues, listOpenSymptoms, revealsRootCause, type Symptom } from './help/clues.ts';
+export { type EarlyTest, findEarlyTest, findPointBefore, reviewEarlyTest } from './help/early-test.ts';
+export { followHelp, type HelpCounts, type HelpedRun } from './help/follow-help.ts';
+export { followPlan, isFollowedExactly, type NextStep } from './help/follow-plan.ts';
+export { createHelpPlanner, type HelpRequest, toHelpRequest } from './help/help-request.ts';
+export { type Advice, getNextStep } from './help/next-step.ts';
+export type { HelpOptions } from './help/plan-help.ts';
+export type { HelpPlan, Obstacle, Purpose, Retreat, ReturnPoint } from './help/plan-types.ts';
+export { returnTo } from './help/return-points.ts';
 export {
   allowsUndo,
   closeOpenIncident,
@@ -126,7 +136,13 @@ export { createPacer } from './pace/pacer.ts';
 export type { Pacer, PacerHost } from './pace/pacer-types.ts';
 export { getScriptWaits } from './pace/script-waits.ts';
 export type { SkipPlan } from './pace/skip-plan.ts';
-export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
+export {
+  getActor,
+  runScript,
+  runScriptAsTrainee,
+  sessionToScriptTarget,
+  worldToScriptTarget,
+} from './play-script.ts';
 export { isRealTimeShift, START_REAL_TIME, startScriptedShift } from './real-time-shift.ts';
 export {
   FIRST_RECORDED_RULES_VERSION,
@@ -138,6 +154,8 @@ export {
   truncateRun,
 } from './recorded-run.ts';
 export { measureRecovery } from './recovery-metrics.ts';
+export { type ActiveFault, isFaultPresent, listActiveFaults } from './repairs/active-faults.ts';
+export { listDamage, type Problem, previewRepair } from './repairs/problems.ts';
 export { hasRepeatedIncident } from './repeated-incidents.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
@@ -173,7 +191,6 @@ export type {
 } from './session-types.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';
 export { buildYear } from './year/build-year.ts';
-export type { IncidentFaultKind } from './year/fixes.ts';
 export { carelessOperators, type Operator, scriptedOperator } from './year/operators.ts';
 export { createOriginFinder, type OutageOrigin } from './year/outage-origins.ts';
 export { playYear } from './year/play-year.ts';

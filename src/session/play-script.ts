@@ -1,4 +1,11 @@
-import { type Command, executeCommand, nextEventAt, validateCommand, type World } from '#domain';
+import {
+  type Command,
+  type CommandResult,
+  executeCommand,
+  nextEventAt,
+  validateCommand,
+  type World,
+} from '#domain';
 import { type Actor, type CommandLogEntry, ms } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { runScriptOnTarget, type ScriptResult, type ScriptTarget } from './script-runner.ts';
@@ -63,4 +70,23 @@ export function worldToScriptTarget(start: World, visit?: () => false): ScriptTa
     },
     nextEventAt: () => nextEventAt(world),
   };
+}
+
+/** Returns the person who would issue a command: only an instructor injects and removes faults. */
+export const getActor = ({ type }: Command): Actor =>
+  type === 'injectFault' || type === 'healFault' ? 'instructor' : 'trainee:1';
+
+/** Runs a script as a trainee, and advances to `untilMs`. The steps that are due then or later are left out. */
+export function runScriptAsTrainee(
+  session: Session,
+  script: readonly CompiledScriptStep[],
+  untilMs: number,
+  mayClose = true,
+): ScriptResult {
+  const target = sessionToScriptTarget(session, getActor);
+  const isLeftOut = ({ type }: Command) =>
+    target.world().now >= untilMs || (type === 'closeIncident' && !mayClose);
+  const submit = (command: Command): CommandResult =>
+    isLeftOut(command) ? { ok: true, warnings: [] } : target.submit(command);
+  return runScriptOnTarget({ ...target, submit }, script, untilMs);
 }

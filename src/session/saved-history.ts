@@ -1,7 +1,7 @@
 import type { World } from '#domain';
 import { err, hashOf, invariant, ms, ok, type Result } from '#kernel';
 import { getInitialWorld } from './initial-world.ts';
-import type { HistoryRequest, SavedHistory, SaveError, SaveFile } from './session-types.ts';
+import type { HistoryRequest, ResumableRun, SavedHistory, SaveError } from './session-types.ts';
 import { replayFromCheckpoint, type StoredCheckpoint, toStoredCheckpoint } from './timeline.ts';
 
 /** The number of checkpoints that a replay aims for. They are spaced by work, because a run can be idle for weeks. */
@@ -30,7 +30,7 @@ export function replayHistory(request: HistoryRequest): Result<readonly StoredCh
 }
 
 /** Creates the history of a run that resumes from a save's world. Nothing is replayed until it is needed. */
-export function createSavedHistory({ level, seed, base, log, at, hash, world }: SaveFile): SavedHistory {
+export function createSavedHistory({ level, seed, base, log, at, hash, world }: ResumableRun): SavedHistory {
   const request = { level, seed, base, log, at, hash, endSeq: world.seq };
   let checkpoints: readonly StoredCheckpoint[] | null = null;
   return {

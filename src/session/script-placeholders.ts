@@ -1,15 +1,19 @@
-import type { Command, World } from '#domain';
+import type { Command, FaultId, World } from '#domain';
 import { listClusterNodes, rows } from '#domain/selectors';
 
 /** Placeholders for names that are unknown until a fault occurs. */
 const HIT = '{hit}';
 const SURVIVOR = '{survivor}';
 
-/** Replaces `{hit}` and `{survivor}` in a command. Returns it unchanged if no fault has occurred. */
-export function resolvePlaceholders(world: World, command: Command): Command {
+/**
+ * Replaces `{hit}` and `{survivor}` in a command. Returns it unchanged if the fault has not occurred.
+ *
+ * @param fault the fault that they refer to, which is the latest one by default
+ */
+export function resolvePlaceholders(world: World, command: Command, fault?: FaultId): Command {
   const text = JSON.stringify(command);
   if (!text.includes(HIT) && !text.includes(SURVIVOR)) return command;
-  const hit = latestFaultTarget(world);
+  const hit = world.entities.fault[fault ?? findLatestFault(world) ?? 'fault:']?.hit ?? null;
   if (hit === null) return command;
   const survivor = listClusterNodes(world).find((node) => node.name !== hit)?.name ?? SURVIVOR;
   return JSON.parse(
@@ -22,12 +26,12 @@ export function hasUnresolvedPlaceholders(command: Command): boolean {
   return text.includes(HIT) || text.includes(SURVIVOR);
 }
 
-function latestFaultTarget(world: World): string | null {
-  let newest: { readonly at: number; readonly hit: string } | null = null;
-  for (const { strikesAt, hit } of rows(world, 'fault')) {
-    if (hit !== null && strikesAt !== null && strikesAt >= (newest?.at ?? 0)) newest = { at: strikesAt, hit };
+export function findLatestFault(world: World): FaultId | undefined {
+  let newest: { readonly at: number; readonly id: FaultId } | undefined;
+  for (const { id, strikesAt, hit } of rows(world, 'fault')) {
+    if (hit !== null && strikesAt !== null && strikesAt >= (newest?.at ?? 0)) newest = { at: strikesAt, id };
   }
-  return newest?.hit ?? null;
+  return newest?.id;
 }
 
 /** Escapes a name for use inside a JSON string. */

@@ -156,6 +156,12 @@ export interface SaveFile extends Omit<SaveFileV1, 'version'> {
   readonly takenBack?: number;
 }
 
+/** The part of a save from which a session can continue. */
+export type ResumableRun = Pick<
+  SaveFile,
+  'level' | 'seed' | 'base' | 'world' | 'log' | 'at' | 'hash' | 'report' | 'takenBack'
+>;
+
 /** The reason a save cannot be opened. */
 export interface SaveError {
   readonly code:

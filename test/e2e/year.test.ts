@@ -65,7 +65,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   await page.getByText('Silver').waitFor();
   expect(await findScreenProblems(page, 'result of a year')).toEqual([]);
   // The run resumed from its saved world, so the retry needs the history from the worker.
-  expect((await historyWorker).url()).toContain('history-worker');
+  expect((await historyWorker).url()).toContain('run-worker');
 
   await page.getByRole('button', { name: 'Retry from quarter 3' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Replace year' }).click();

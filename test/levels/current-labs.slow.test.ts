@@ -5,14 +5,16 @@ import type { Command, PortId } from '#domain';
 import { listIncidentComponents, listUndoneObjectiveIds, listVisibleMissingParts } from '#domain/selectors';
 import { withoutPendingFixes } from '#levels';
 import {
+  type Advice,
   createObjectiveTracker,
   createSession,
   findMistakes,
   findNeedlessChanges,
+  getNextStep,
+  type HelpPlan,
   runScript,
   type Session,
 } from '#session';
-import { getNextSolutionStep } from '../../src/app/play/coach/next-step.ts';
 import { findPowerShellStep } from '../../src/app/play/coach/powershell-steps.ts';
 import { currentLabIds } from '../support/current-labs.ts';
 import { listTermIds } from '../support/glossary.ts';
@@ -52,9 +54,11 @@ function finish(session: Session, steps: readonly TypedStep[]) {
 }
 
 function followCoach(session: Session): void {
+  let previous: HelpPlan | null = null;
   for (let turn = 0; turn < 200 && session.frame().world.goal.outcome === 'running'; turn++) {
-    const step = getNextSolutionStep(session);
-    if (step.kind === 'give') {
+    const { step, plan }: Advice = getNextStep(session, { previous });
+    previous = plan;
+    if (step.kind === 'act') {
       const typed = findPowerShellStep(session.frame().world, step.command);
       playTyped(session, [typed === null ? step.command : `${typed.node}> ${typed.line}`]);
     }

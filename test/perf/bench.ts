@@ -9,6 +9,7 @@ import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-l
 import { longRunBenchmark } from './sections/engine-long.ts';
 import { failureTestBenchmark } from './sections/failure-test.ts';
 import { gradebookBenchmark } from './sections/gradebook.ts';
+import { helpBenchmark } from './sections/help.ts';
 import { resumeBenchmark } from './sections/resume.ts';
 import { roomRenderingBenchmark } from './sections/room-frames.ts';
 import { roomStartupBenchmark } from './sections/room-start.ts';
@@ -26,6 +27,7 @@ const SECTIONS: readonly BenchSection[] = [
   nightlyBackupBenchmark,
   debriefAnalysisBenchmark,
   failureTestBenchmark,
+  helpBenchmark,
   yearBenchmark,
   classroomBenchmark,
   largeClassBenchmark,

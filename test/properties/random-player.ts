@@ -6,7 +6,7 @@ import {
   type World,
   WRAP_UP_MS,
 } from '#domain';
-import { hashOf, ms } from '#kernel';
+import { hashOf, minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   createSession,
@@ -62,10 +62,16 @@ export class RandomPlayer {
   private teardown: Command[] = [];
   private hasEndedEarly = false;
 
-  constructor(level: CompiledLevel, seed: number) {
+  /** @param variation selects other commands for the same level and seed */
+  constructor(level: CompiledLevel, seed: number, variation?: number) {
     this.level = level;
     this.session = createSession({ level, seed });
-    this.random = createSeededRandomInt(Number.parseInt(hashOf([level.id, seed]).slice(0, 8), 16));
+    this.random = createSeededRandomInt(
+      Number.parseInt(
+        hashOf([level.id, seed, ...(variation === undefined ? [] : [variation])]).slice(0, 8),
+        16,
+      ),
+    );
     this.firstSeq = this.world.seq;
   }
 
@@ -87,6 +93,19 @@ export class RandomPlayer {
     }
     this.close();
     this.verify();
+  }
+
+  /** Follows a part of the solution, and then makes a few random changes, as a lost trainee would. */
+  stray(count: number): Session {
+    this.followSolution();
+    for (let step = 0; step < count && this.world.goal.outcome === 'running'; ) {
+      const command = this.chooseCommand();
+      if (!isCommandAllowedForActor('trainee:1', command.type) || !this.submit(command).ok) continue;
+      step += 1;
+      this.wait(this.random(minutes(2)));
+    }
+    this.keepRunning();
+    return this.session;
   }
 
   /** Plays a random part of the reference solution, to reach states that random commands would not build. */

@@ -8,8 +8,6 @@ import { findOutdatedMessages } from '../../src/app/game/pager/outdated-messages
 import { listPagerMessages } from '../../src/app/game/pager/pager-messages.ts';
 import { getPagerOptions } from '../../src/app/game/pager/pager-options.ts';
 import { getRackAnnotations } from '../../src/app/play/cluster-view/rack-annotations.ts';
-import { findBlockedStep } from '../../src/app/play/coach/blocking-action.ts';
-import { getNextSolutionStep } from '../../src/app/play/coach/next-step.ts';
 import { listDesks } from '../../src/app/play/office/office-view.ts';
 import { listStatusItems } from '../../src/app/play/room/stage/status-line.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
@@ -57,21 +55,10 @@ function expectNoContradiction(session: Session): void {
   expect(listOpenRisks(session, world)).toEqual(expect.arrayContaining(failed));
 }
 
-/** H2: guidance never prescribes a rejected command, and an undo that it offers brings the steps back. */
-function expectUsableHelp(session: Session): void {
-  const step = getNextSolutionStep(session);
-  if (step.kind === 'give') expect(session.query(step.command)).toMatchObject({ ok: true });
-  const action = findBlockedStep(session)?.action;
-  if (action == null) return;
-  session.takeBack(action.seq);
-  expect(getNextSolutionStep(session).kind).toBe('give');
-}
-
-it.each(ids)('the statements and the help hold in random states of %s', (id) => {
+it.each(ids)('the statements hold in random states of %s', (id) => {
   const played = playRandomCommands(getBuiltInLevel(id), 7, COMMANDS);
   for (let state = 1; state <= STATES; state += 1) {
     const session = played.fork(ms(Math.floor((played.frame().world.now * state) / STATES)));
     expectNoContradiction(session);
-    if (getLevelActivity(session.level).coach === 'steps') expectUsableHelp(session);
   }
 });

@@ -1,16 +1,25 @@
-import { ms } from '#kernel';
-import { createObjectiveTracker, type Session } from '#session';
-import { getNextSolutionStep } from '../../src/app/play/coach/next-step.ts';
+import type { Command } from '#domain';
+import { createObjectiveTracker, followHelp, type Session } from '#session';
 
-/** Follows the coach and accepts every colleague's offer, until the run ends or `shouldStop` is true. */
+/** Follows Help and accepts every colleague's offer, until the run ends or `shouldStop` is true. */
 export function playWithColleague(session: Session, shouldStop = () => false): Session {
-  while (session.frame().world.goal.outcome === 'running' && !shouldStop()) {
-    const view = createObjectiveTracker(session).current();
-    const step = getNextSolutionStep(session);
-    if (view?.colleague?.state === 'offered') session.submit({ type: 'askColleague', objective: view.id });
-    else if (step.kind === 'give') session.submit(step.command);
-    else if (step.kind === 'wait') session.advanceTo(ms(session.frame().world.now + 15_000));
-    else throw new Error(`The coach is stuck in ${view?.id}.`);
+  const tracker = createObjectiveTracker(session);
+  const isOffered = () => tracker.current()?.colleague?.state === 'offered';
+  for (;;) {
+    const { retreats } = followHelp(session, { isEnough: () => shouldStop() || isOffered() });
+    const objective = tracker.current()?.id ?? '';
+    if (retreats.length > 0) throw new Error(`Help is stuck in ${objective}.`);
+    if (shouldStop() || !isOffered()) return session;
+    session.submit({ type: 'askColleague', objective });
   }
-  return session;
+}
+
+/** Follows Help to the end of a run that needs no undo, and returns its commands other than the closing. */
+export function listHelpCommands(session: Session): readonly Command[] {
+  const commands: Command[] = [];
+  const { retreats } = followHelp(session, {
+    onStep: (step) => step.kind === 'act' && step.purpose.kind !== 'close' && commands.push(step.command),
+  });
+  if (retreats.length > 0) throw new Error(`Help is stuck after ${JSON.stringify(commands.slice(-2))}.`);
+  return commands;
 }

@@ -11,8 +11,13 @@ import { type Command, type FaultKind, faultSpecs, type World } from '#domain';
 import { areObjectivesMet, rows } from '#domain/selectors';
 import { ms, type Result } from '#kernel';
 import type { LevelWithFaultyRuns } from '#levels';
-import { createSession, type Session, sessionToScriptTarget, simulateUntil } from '#session';
-import { listActiveFaults } from '../../src/app/sandbox/faults/active-faults.ts';
+import {
+  createSession,
+  listActiveFaults,
+  type Session,
+  sessionToScriptTarget,
+  simulateUntil,
+} from '#session';
 import { submitFaultRepair } from '../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../src/app/sandbox/faults/fault-targets.ts';

@@ -1,7 +1,6 @@
-import { describeMissingPart } from '#content';
-import { translate } from '#i18n';
-import type { ObjectiveView } from '#session';
+import { listOpenSymptoms, type ObjectiveView } from '#session';
 import type { Game } from './game.ts';
+import { describeSymptom } from './help/symptom-text.ts';
 
 /** More parts would push the other objectives off the screen. The rest follow as these are fixed. */
 const MAX_PARTS = 3;
@@ -16,5 +15,8 @@ export function describeMissingParts(game: Game, view: ObjectiveView): readonly 
   if ((isPuzzle || !isGuidedLab(game)) && !(game.can.hints && view.isMissingRevealed)) return [];
   // An unfinished checklist already lists the later work.
   const count = view.steps.every(({ isDone }) => isDone) ? MAX_PARTS : 1;
-  return view.missing.slice(0, count).map((part) => describeMissingPart(part, translate));
+  const { world } = game.session.frame();
+  return listOpenSymptoms(world, view)
+    .slice(0, count)
+    .map((symptom) => describeSymptom(world, symptom));
 }

@@ -90,7 +90,7 @@ export const modes = {
     lock: 'browser',
     commands: 'local',
     disclosure: 'full',
-    features: [...UNSCORED, 'export', 'faults'],
+    features: [...UNSCORED, 'hints', 'export', 'faults'],
   },
   /** A year in production, which has its own goal and results. */
   year: {
@@ -99,7 +99,7 @@ export const modes = {
     lock: 'browser',
     commands: 'local',
     disclosure: 'level',
-    features: [...UNSCORED, 'technician', 'export', 'progress'],
+    features: [...UNSCORED, 'hints', 'technician', 'export', 'progress'],
   },
   /** The situation that a question or a handbook page describes. */
   exercise: {

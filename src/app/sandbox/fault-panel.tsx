@@ -6,6 +6,7 @@ import { describeReason } from '#content';
 import type { CommandResult, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
+import { type ActiveFault, listActiveFaults } from '#session';
 import type { Game } from '../game/game.ts';
 import { getSelectionStore } from '../game/selection.ts';
 import { usePaceStatus, useThrottledWorld } from '../game/use-frame.ts';
@@ -18,15 +19,10 @@ import { formatPartTitle } from '../shell/part-title.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultPart } from './fault-part.tsx';
 import { useFaultScope } from './fault-scope.tsx';
-import {
-  type ActiveFault,
-  findManualRepair,
-  getRepairResult,
-  listActiveFaults,
-} from './faults/active-faults.ts';
 import { injectFaults, submitFaultRepair } from './faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
+import { findManualRepair, getRepairResult } from './faults/repair-results.ts';
 
 /** Injects faults on the selected object, and lists the active faults for repair. */
 export function FaultPanel({ game }: { readonly game: Game }) {

@@ -2,7 +2,7 @@ import { type IncidentStatus, listBudgetEntries, listYearIncidents, type World }
 import { findPart, findRaidDiskOfBay, getBayOfPart } from '#domain/selectors';
 import { t } from '#i18n';
 import type { StoryItem } from '#session';
-import { formatSpan } from '../play/room/clock/skip-text.ts';
+import { formatSpan } from '../game/span-text.ts';
 import { formatDay } from './year-text.ts';
 
 /** The customer takes a shorter outage for an ordinary failover. */

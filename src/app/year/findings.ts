@@ -1,6 +1,5 @@
 import { listYearIncidents, type World } from '#domain';
 import {
-  computerState,
   countAllAffectedUsers,
   findFileProblem,
   getExpectedSignature,
@@ -11,7 +10,10 @@ import {
   storesOf,
 } from '#domain/selectors';
 import { t } from '#i18n';
-import { describeFix, formatIncident } from './year-text.ts';
+import { listDamage } from '#session';
+import { describeProblem } from '../game/help/symptom-text.ts';
+import { explainRepair, toProblem } from './repair-text.ts';
+import { formatIncident } from './year-text.ts';
 
 function listDiskSteps(world: World): readonly string[] {
   return listRaidDisks(world).flatMap((disk) => {
@@ -49,27 +51,26 @@ export function listRecoverySteps(world: World): readonly string[] {
 }
 
 /** Lists the damage that faults have done, which remains after they are repaired. */
-function listDamage(world: World): readonly string[] {
-  const stopped = rows(world, 'node').filter(({ id }) => computerState(world, id) === 'off');
-  const servers = stopped.map(({ name }) => name).join(', ');
+function listDamageFindings(world: World): readonly string[] {
+  const recovery = listRecoverySteps(world);
+  // Nothing above a failed RAID set can be started until it has been recovered.
+  const others = recovery.length > 0 ? [] : (['logDriveFull', 'groupStopped', 'storeDismounted'] as const);
+  const damage = listDamage(world, ['breakerTripped', 'deviceOff', ...others]);
   return [
-    ...(servers === '' ? [] : [t('year:consultant.serversOff', { servers })]),
-    ...listRecoverySteps(world),
-    ...rows(world, 'evs')
-      .filter(({ storageGroups }) => storageGroups.some(({ halted }) => halted === true))
-      .map(({ name }) => t('year:consultant.logDriveFull', { server: name })),
+    ...recovery,
+    ...damage.map((problem) => `${describeProblem(problem)} ${explainRepair(world, problem)}`),
   ];
 }
 
-/** Lists what a consultant finds: the damage, and then the faults with their fixes, newest first. */
+/** Lists what a consultant finds: the faults with their repairs, newest first, and the damage. */
 export function listFindings(world: World): readonly string[] {
-  const findings = [
-    ...listDamage(world),
-    ...listYearIncidents(world)
-      .filter(({ isOpen, isExplained }) => isOpen && isExplained)
-      .map((incident) => `${formatIncident(incident)}. ${describeFix(incident)}`)
-      .toReversed(),
-  ];
+  const faults = listYearIncidents(world)
+    .filter(({ isOpen, isExplained }) => isOpen && isExplained)
+    .map((incident) => `${formatIncident(incident)}. ${explainRepair(world, toProblem(incident))}`)
+    .toReversed();
+  const findings = [...faults, ...listDamageFindings(world)];
   if (findings.length === 0) return [t('year:consultant.foundNothing')];
-  return countAllAffectedUsers(world) > 0 ? [...findings, t('year:consultant.restoreService')] : findings;
+  return faults.length > 0 && countAllAffectedUsers(world) > 0
+    ? [...findings, t('year:consultant.restoreService')]
+    : findings;
 }

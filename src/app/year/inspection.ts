@@ -1,12 +1,14 @@
-import { describeWeakness, describeWeaknessFix } from '#content';
+import { describeWeaknessFix } from '#content';
 import { getYear, listWeaknesses, listYearIncidents, type World } from '#domain';
 import { findStock, rows } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { listOpenRisks, type Session } from '#session';
+import { describeProblem } from '../game/help/symptom-text.ts';
 import { formatSpare } from '../play/rack-room/part-text.ts';
 import type { RiskLine } from '../play/room/risks/risk-list.tsx';
 import { toRiskLine } from '../play/room/risks/risk-text.ts';
-import { describeFix } from './year-text.ts';
+import { describeRepair, toProblem } from './repair-text.ts';
+import { formatIncident } from './year-text.ts';
 
 function listSpareLines(world: World): readonly RiskLine[] {
   const missing = getYear(world).rules.offers.flatMap((offer) =>
@@ -30,11 +32,14 @@ export function listInspectionFindings(session: Session, world: World): readonly
   // A weakness can be the symptom of a failed part, and then its usual fix would be wrong advice.
   const describe = (weakness: (typeof weaknesses)[number]) =>
     failed.length > 0
-      ? t('year:risks.found', { weakness: describeWeakness(weakness, translate) })
+      ? describeProblem({ kind: 'weakness', ...weakness })
       : describeWeaknessFix(weakness, translate);
   return [
     ...risks.map(toRiskLine),
-    ...failed.map((incident) => ({ tone: 'alarm' as const, text: describeFix(incident) })),
+    ...failed.map((incident) => ({
+      tone: 'alarm' as const,
+      text: `${formatIncident(incident)}. ${describeRepair(world, toProblem(incident))}`,
+    })),
     ...weaknesses.map((weakness) => ({
       tone: 'warning' as const,
       text: describe(weakness),

@@ -26,8 +26,9 @@ import { ModalForm } from '../shell/controls/dialog.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { EndYearButton } from './end-year-button.tsx';
 import { listRecoverySteps } from './findings.ts';
+import { explainRepair, toProblem } from './repair-text.ts';
 import { describeDiagnosis } from './story-text.ts';
-import { describeChange, describeFix, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
+import { describeChange, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
 
 /** A consultant has named the fault, or it is what a missed deadline has left. */
 const isFixKnown = ({ isOpen, isExplained, source, faultKind }: IncidentStatus): boolean =>
@@ -80,7 +81,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
               })}
             </h3>
             <p>
-              <CodeText text={describeFix(incident)} />
+              <CodeText text={explainRepair(world, toProblem(incident))} />
             </p>
           </Card>
         ))}

@@ -14,7 +14,8 @@ import { DAY_MS, hours } from '#kernel';
 import { createOriginFinder, listYearStory, type OutageOrigin, type StoryItem } from '#session';
 import type { StatusTone } from '../shell/tone.tsx';
 import { describeRedundancy, findConsequence, wasPresentAt } from './consequences.ts';
-import { describeFix, formatDay, formatIncident } from './year-text.ts';
+import { describeRepair, toProblem } from './repair-text.ts';
+import { formatDay, formatIncident } from './year-text.ts';
 
 /** A story item as the timeline shows it. */
 export interface StoryLine extends Pick<StoryItem, 'id' | 'kind' | 'at' | 'minutes'> {
@@ -55,7 +56,7 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
         ? t('year:story.latent', { day: formatDay(outageAt) })
         : '',
       describeRedundancy(world, incident, minutes),
-      isOpen ? `${t('year:story.notRepaired')} ${describeFix(incident)}` : '',
+      isOpen ? `${t('year:story.notRepaired')} ${describeRepair(world, toProblem(incident))}` : '',
       isSuperseded ? t('year:story.warningIgnored') : '',
       isLate && repairedAt !== null
         ? t('year:story.repairedLate', { days: Math.ceil((repairedAt - at) / DAY_MS) })

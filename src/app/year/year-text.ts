@@ -14,7 +14,6 @@ import {
   type YearLapse,
 } from '#domain';
 import { formatCalendarDate, formatClock, t, translate } from '#i18n';
-import type { IncidentFaultKind } from '#session';
 import { formatPartName } from '../play/rack-room/part-text.ts';
 
 export const toYearDate = (at: number): Date => toCalendarDate(YEAR_STARTS_AT_MS + at);
@@ -36,11 +35,6 @@ export function formatIncident({ source, faultKind, target, hit }: IncidentStatu
     ? fault
     : t('year:story.faultOn', { fault, target: formatPartName(hit) });
 }
-
-export const describeFix = ({ source, faultKind, hit }: IncidentStatus): string =>
-  t(`year:fix.${source === 'vendor' ? source : (faultKind as IncidentFaultKind)}`, {
-    target: formatPartName(hit),
-  });
 
 export const describeChange = ({ kind, dueAt, target }: AnnouncedChange): string =>
   t(`year:change.${kind}.task`, {

@@ -3,7 +3,7 @@ import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 import type { FixableWeaknessId } from './weaknesses/weakness-id.ts';
-import { listFixableWeaknesses } from './weaknesses/weaknesses.ts';
+import { type FixableWeakness, listFixableWeaknesses } from './weaknesses/weaknesses.ts';
 
 /** The risk that each weakness causes, or null if the weakness does not affect the redundancy objective. */
 const risks: Readonly<Record<FixableWeaknessId, RiskReason | null>> = {
@@ -24,26 +24,32 @@ const risks: Readonly<Record<FixableWeaknessId, RiskReason | null>> = {
   failbackAtOnce: null,
 };
 
+/** Lists the weaknesses that explain the current risks. */
+export const listRedundancyWeaknesses = memoizeByIdentity((world: World): readonly FixableWeakness[] => {
+  const reasons = listCurrentRiskReasons(world);
+  return reasons.length === 0
+    ? []
+    : listFixableWeaknesses(world).filter(({ weakness }) => reasons.some((one) => one === risks[weakness]));
+});
+
 /** Lists the redundancy gaps, with one entry per required fix. */
 const listRedundancyGaps = memoizeByIdentity((world: World): readonly string[] => {
-  const reasons = listCurrentRiskReasons(world);
-  const found = listFixableWeaknesses(world).filter(({ weakness }) => {
-    const risk = risks[weakness];
-    return risk !== null && reasons.includes(risk);
-  });
+  const found = listRedundancyWeaknesses(world);
   // A risk that has no matching weakness also counts as a gap.
-  const unexplained = reasons.filter((reason) => !found.some(({ weakness }) => risks[weakness] === reason));
+  const unexplained = listCurrentRiskReasons(world).filter(
+    (reason) => !found.some(({ weakness }) => risks[weakness] === reason),
+  );
   return [...found.map(({ weakness, subject }) => `${weakness} ${subject}`), ...unexplained];
 });
 
 /**
- * Counts the redundancy gaps found in either world (`wanted`) and how many of them are now fixed (`done`).
+ * Counts the redundancy gaps that the objective opened with (`wanted`) and how many of them are now closed
+ * (`done`). A later gap does not change the total.
  */
 export function getRedundancyProgress(
   before: World,
   now: World,
 ): { readonly done: number; readonly wanted: number } {
-  const open = listRedundancyGaps(now);
-  const wanted = new Set([...listRedundancyGaps(before), ...open]).size;
-  return { done: wanted - open.length, wanted };
+  const [wanted, open] = [listRedundancyGaps(before), listRedundancyGaps(now)];
+  return { done: wanted.filter((gap) => !open.includes(gap)).length, wanted: wanted.length };
 }

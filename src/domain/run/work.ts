@@ -66,12 +66,13 @@ const isScheduledBackup = ({ events }: World, { jobKind, startedAt }: Job): bool
 const RESPONSE_MS = minutes(2);
 const REPORTING_COMMANDS = ['pinEvidence', 'unpinEvidence', 'postStatusUpdate'];
 
+const isPossibleFix = ({ type, data, cause }: DomainEvent): boolean =>
+  type === 'technician.mended' ||
+  (type === 'command.accepted' &&
+    (data.command === 'healFault' || (isTraineeCause(cause) && !REPORTING_COMMANDS.includes(data.command))));
+
 function findRecentChange({ events, now }: World): DomainEvent | undefined {
-  const found = events.findLast(
-    ({ type, at, data, cause }) =>
-      at < Math.max(0, now - RESPONSE_MS) ||
-      (type === 'command.accepted' && isTraineeCause(cause) && !REPORTING_COMMANDS.includes(data.command)),
-  );
+  const found = events.findLast((event) => event.at < Math.max(0, now - RESPONSE_MS) || isPossibleFix(event));
   return found !== undefined && found.at >= Math.max(0, now - RESPONSE_MS) ? found : undefined;
 }
 
@@ -174,7 +175,7 @@ const readers: Readonly<Record<string, Reader>> = {
   faults: readFault,
 };
 
-const isColleagueWorking = ({ goal }: World): boolean =>
+export const isColleagueWorking = ({ goal }: World): boolean =>
   goal.delegations?.some(({ state }) => state === 'working') === true;
 
 /** Lists the work in progress, in the order of its next events. A colleague's work comes first. */

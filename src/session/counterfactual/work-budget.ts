@@ -5,7 +5,8 @@ const costs = { step: 1, weaknessCheck: 1, weaknessSurvey: 3, command: 4, cablin
 
 /** Limits a search to a number of simulation steps. Unlike a timeout, it gives the same result on every machine. */
 export class WorkBudget {
-  private remaining: number;
+  /** The steps that are left. It is negative once work has been abandoned. */
+  remaining: number;
 
   constructor(steps = Number.POSITIVE_INFINITY) {
     this.remaining = steps;

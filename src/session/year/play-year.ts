@@ -24,10 +24,13 @@ import {
 import { DAY_MS, hours, minutes, ms } from '#kernel';
 import { listOpenRisks } from '../open-risks.ts';
 import { hasOutage } from '../pace/automatic-pace.ts';
+import { repairFault } from '../repairs/fault-repairs.ts';
+import { hasSpareFor } from '../repairs/part-repairs.ts';
+import type { Procedure } from '../repairs/procedure.ts';
+import { restoreService } from '../repairs/restore-service.ts';
 import type { Session } from '../session-types.ts';
-import { fixes, hasSpareFor, type IncidentFaultKind } from './fixes.ts';
+import { changeProcedures, failBack } from './change-procedures.ts';
 import type { Operator } from './operators.ts';
-import { changeProcedures, failBack, type Procedure, restoreService } from './procedures.ts';
 
 /** The time from an incident until the operator begins to work on it. */
 const RESPONSE_MS = minutes(10);
@@ -128,7 +131,7 @@ class Shift {
     );
   }
 
-  /** Applies the stored fix of each incident that the operator repairs and that is still open. */
+  /** Applies the repair of each incident that the operator repairs and that is still open. */
   private *repair(world: World, id?: string): Procedure {
     let latest = world;
     for (const incident of listYearIncidents(world)) {
@@ -139,7 +142,7 @@ class Shift {
         this.isNoticed(incident, world) &&
         this.operator.repairs(incident, latest)
       )
-        latest = yield* fixes[incident.faultKind as IncidentFaultKind](latest, incident);
+        latest = yield* repairFault(latest, incident);
     }
     return latest;
   }
@@ -166,7 +169,7 @@ class Shift {
       const afterward = { key: `${id} over`, dueAt: Math.max(repairedAt ?? 0, dueAt), start };
       return [
         { key: id, dueAt, start },
-        ...(isOpen && hasSpareFor(world, incident) ? [{ key: `${id} stocked`, dueAt, start }] : []),
+        ...(isOpen && hasSpareFor(world, incident.hit) ? [{ key: `${id} stocked`, dueAt, start }] : []),
         ...(repairedAt === null ? [] : [afterward]),
       ];
     });

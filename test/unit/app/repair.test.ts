@@ -17,7 +17,6 @@ import type { CompiledLevel } from '#levels';
 import { createSession, type Session } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { createUndoHistory } from '../../../src/app/game/undo-history.ts';
-import { getNextSolutionStep } from '../../../src/app/play/coach/next-step.ts';
 import { inspect } from '../../../src/app/play/inspector/inspect.ts';
 import { replaceCable } from '../../../src/app/play/rack-room/part-commands.ts';
 import { listSpareOptions } from '../../../src/app/play/rack-room/spare-choices.ts';
@@ -25,6 +24,7 @@ import { getAmbience } from '../../../src/app/play/room/room-sounds.ts';
 import { deviceModels } from '../../../src/levels/device-models.ts';
 import { buildRackViewModel } from '../../../src/rack/model/build-view-model.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { listHelpCommands } from '../../support/coached-run.ts';
 import { loadEnglish } from '../inspector/support.ts';
 
 const FAILED = 'ARRAY1/bay5';
@@ -51,20 +51,6 @@ function view(session: Session, selection: Selection, disclosure = fullDisclosur
     machines: charts.map((chart) => worldOf(session).charts[chart]?.machine),
     facts: Object.fromEntries(facts.map(({ id, value }) => [id, value])),
   };
-}
-
-/** Follows the coach to the end of the run, and returns the commands that it suggested. */
-function followCoach(session: Session): readonly Command[] {
-  const commands: Command[] = [];
-  for (let step = getNextSolutionStep(session); step.kind !== 'ended'; step = getNextSolutionStep(session)) {
-    if (step.kind === 'offPath' || commands.length > 10) throw new Error(JSON.stringify(commands));
-    if (step.kind === 'wait') wait(session, 5);
-    else {
-      commands.push(step.command);
-      submit(session, step.command);
-    }
-  }
-  return commands;
 }
 
 beforeAll(loadEnglish);
@@ -166,14 +152,17 @@ describe('the coach', () => {
   it('has a drive that is too small taken out again', () => {
     const session = start();
     submit(session, { type: 'removePart', part: FAILED }, { type: 'installPart', part: FAILED, sizeGb: 36 });
-    expect(followCoach(session)).toMatchObject([{ type: 'removePart' }, { type: 'installPart', sizeGb: 72 }]);
+    expect(listHelpCommands(session)).toMatchObject([
+      { type: 'removePart' },
+      { type: 'installPart', part: FAILED },
+    ]);
     expect(session.report().outcome).toBe('won');
   });
 
   it('has the wrong drive put back and its LUN re-enabled', () => {
     const session = start();
     submit(session, { type: 'removePart', part: 'ARRAY1/bay4' });
-    expect(followCoach(session)).toMatchObject([
+    expect(listHelpCommands(session)).toMatchObject([
       { type: 'installPart', removed: 'ARRAY1/bay4' },
       { type: 'enableArrayDisk', disk: 2 },
       { type: 'onlineGroup', group: 'EVS1' },
@@ -192,7 +181,7 @@ describe('the coach', () => {
       const session = start();
       submit(session, { type: 'removePart', part: 'ARRAY1/bay3' });
       wait(session, count);
-      followCoach(session);
+      listHelpCommands(session);
       expect(session.report().outcome).toBe('won');
     },
   );

@@ -20,12 +20,8 @@ import {
 } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
+import { type ActiveFault, listActiveFaults } from '#session';
 import { sandboxTemplateIds } from '../../../src/app/platform/routes/sandbox-ids.ts';
-import {
-  type ActiveFault,
-  findManualRepair,
-  listActiveFaults,
-} from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import {
   type FaultOffer,
@@ -33,6 +29,7 @@ import {
   listPartFaults,
 } from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
+import { findManualRepair } from '../../../src/app/sandbox/faults/repair-results.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { faultKindsOf2003 } from '../../support/fault-kinds.ts';
 

@@ -15,6 +15,7 @@ import {
   buildDesign,
   createSession,
   DESIGN_SEED,
+  listActiveFaults,
   type Session,
   sessionToScriptTarget,
   simulateUntil,
@@ -25,7 +26,6 @@ import {
   sandboxTemplateIds,
   toSandboxLevelId,
 } from '../../../src/app/platform/routes/sandbox-ids.ts';
-import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import {
   analyzeRun,

@@ -4,14 +4,10 @@ import type { Command, FaultKind } from '#domain';
 import { getRaidState, isDeviceOn, listRaidDisks } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { minutes, ms } from '#kernel';
-import { createSession, type Session } from '#session';
-import {
-  findManualRepair,
-  getRepairResult,
-  listActiveFaults,
-} from '../../../src/app/sandbox/faults/active-faults.ts';
+import { createSession, listActiveFaults, type Session } from '#session';
 import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { listFaultOffers, listPartFaults } from '../../../src/app/sandbox/faults/fault-offers.ts';
+import { findManualRepair, getRepairResult } from '../../../src/app/sandbox/faults/repair-results.ts';
 import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import {

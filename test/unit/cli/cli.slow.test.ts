@@ -95,6 +95,30 @@ describe('play', () => {
     expect(out).toContain('0:02:30  Windows started on NODE1');
   });
 
+  it('ignores the steps from the time of --help-from on, and follows Help', async () => {
+    const commands = file(
+      'stuck.yaml',
+      [
+        '- { type: pauseNode, node: NODE2 }',
+        '- { wait: 20m, do: { type: holdPowerButton, device: NODE1 } }',
+      ].join('\n'),
+    );
+    const args = ['play', '02-two-of-everything', '--commands', commands, '--help-from', '10m'];
+    const { code, out } = await sim(...args, '--json');
+    expect([code, JSON.parse(out)]).toMatchObject([
+      0,
+      { report: { medal: 'gold' }, help: { undone: 0, restarts: 0 } },
+    ]);
+    expect((await sim(...args)).out).toContain(
+      `Help            actions: ${JSON.parse(out).help.actions}, undone: 0`,
+    );
+  });
+
+  it('rejects --help-from for a level that has no steps to follow', async () => {
+    const { code, errors } = await sim('play', SMALL_CHALLENGE, '--help-from', '0s');
+    expect([code, errors]).toEqual([2, expect.stringContaining('Use --help-from with a lab or case')]);
+  });
+
   it('explains why a step was rejected', async () => {
     const commands = file('refused.yaml', '- { type: pressPowerButton, device: NODE1 }');
     const { out } = await sim('play', '01-first-cluster', '--commands', commands, '--until', '1m');
@@ -197,6 +221,14 @@ describe('levels', () => {
     expect([code, errors]).toEqual([0, '']);
     expect(out).toContain(
       'Note: seed 1, faulty run tries-a-failure: The run earned a better medal than expected ("gold" instead of "bronze").',
+    );
+  });
+
+  it('lists the dead ends of a level, which do not fail it', async () => {
+    const { code, out } = await sim('levels', '39-one-licence', '--seeds', '1');
+    expect(code).toBe(0);
+    expect(out).toMatch(
+      /Dead end: After \d+ minutes without an action, Help needs a return to an earlier time/,
     );
   });
 

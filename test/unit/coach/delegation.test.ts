@@ -22,7 +22,11 @@ const levelIds = listBuiltInLevelIds().filter((id) => getBuiltInLevel(id).setup.
 
 describe.each(levelIds)('the colleague in %s', (id) => {
   it('makes each mistake on some seed, and correcting it earns gold', () => {
-    const open = new Set(getBuiltInLevel(id).colleagueFixes?.map(({ mistake }) => mistake));
+    const open = new Set(
+      getBuiltInLevel(id).setup.delegations?.flatMap(({ scripts }) =>
+        scripts.flatMap(({ mistake }) => mistake?.id ?? []),
+      ),
+    );
     for (let seed = 1; open.size > 0 && seed <= 20; seed++) {
       const session = playWithColleague(start(id, seed));
       expect(session.report(), `seed ${seed}`).toMatchObject({ outcome: 'won', medal: 'gold' });

@@ -7,7 +7,8 @@ import { initialShellState, planCommandLine, untranslatedFormatter } from '#prom
 import { createSession, getLevelActivity } from '#session';
 import { startMenuFolderByConsole } from '../../../src/app/play/coach/console-path-model.ts';
 import { findConsolePath } from '../../../src/app/play/coach/console-paths.ts';
-import { describeDirections, describePlace, findPlace } from '../../../src/app/play/coach/directions.ts';
+import { describeDirections } from '../../../src/app/play/coach/directions.ts';
+import { describePlace, findPlace } from '../../../src/app/play/coach/find-place.ts';
 import { findPowerShellStep } from '../../../src/app/play/coach/powershell-steps.ts';
 import { listPromptLines } from '../../../src/app/play/coach/prompt-steps.ts';
 import { describeTask } from '../../../src/app/play/coach/task-text.ts';

@@ -1,5 +1,6 @@
 import type { SavedHistory, SaveError, Session } from '#session';
-import type { HistoryReply } from './history-worker.ts';
+import type { HistoryReply, RunWorkerRequest } from '../run-worker.ts';
+import { startRunWorker } from '../start-run-worker.ts';
 
 /** Up to this value of `world.seq`, replaying a run takes about as long as starting a worker. */
 const MAX_SHORT_RUN_SEQ = 1000;
@@ -27,7 +28,7 @@ export function prepareHistory(session: Session): Promise<SaveError | null> {
 function replayInWorker(history: SavedHistory): Promise<SaveError | null> {
   stopReplay();
   return new Promise((resolve) => {
-    const worker = new Worker(new URL('./history-worker.ts', import.meta.url), { type: 'module' });
+    const worker = startRunWorker();
     const finish = (error: SaveError | null) => {
       stopReplay = () => {};
       worker.terminate();
@@ -43,6 +44,6 @@ function replayInWorker(history: SavedHistory): Promise<SaveError | null> {
       if (data.ok) history.load(data.value);
       finish(data.ok ? null : data.error);
     };
-    worker.postMessage(history.request);
+    worker.postMessage({ history: history.request } satisfies RunWorkerRequest);
   });
 }

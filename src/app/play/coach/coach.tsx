@@ -13,6 +13,7 @@ import { AskColleagueButton } from './ask-colleague-button.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
 import { type Guidance, POLL_MS } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
+import { useNextStep } from './use-next-step.ts';
 import './coach.css';
 
 /** How long to wait for a window to open before showing a text-only instruction. */
@@ -42,12 +43,14 @@ export function Coach(props: CoachProps) {
     () => nextGuidance(game, room.current, { language, showsClicks, guidedTask }),
     [game, room, language, showsClicks, guidedTask],
   );
+  useNextStep(game);
   const guidance = useGuidance(read);
   const [isShowing, setShowing] = useState(false);
   const jump = useCallback(() => {
     dismissMessagesAbove('coach');
     const target = read();
-    const control = document.querySelector<HTMLElement>('.coach-ask, .coach-guide') ?? target.element;
+    const control =
+      document.querySelector<HTMLElement>('.coach-ask, .coach-guide, .coach-offer') ?? target.element;
     if (control !== null) return focusOn(control);
     if (target.perform === undefined) return;
     // The wiring list makes every port and button accessible by keyboard.
@@ -66,7 +69,7 @@ export function Coach(props: CoachProps) {
       read().perform?.();
     }, SHOW_MS);
   };
-  const { soloTask, offeredObjective } = guidance;
+  const { soloTask, offeredObjective, offer } = guidance;
   return (
     <>
       <Highlights boxes={guidance.boxes} isShowing={isShowing} />
@@ -75,6 +78,11 @@ export function Coach(props: CoachProps) {
         {guidance.perform !== undefined && (
           <ActionButton size="small" isDisabled={isShowing} onPress={show}>
             {t('show')}
+          </ActionButton>
+        )}
+        {offer !== undefined && (
+          <ActionButton className="coach-offer" size="small" onPress={offer.perform}>
+            {offer.label}
           </ActionButton>
         )}
         {offeredObjective !== undefined && (

@@ -7,10 +7,8 @@ import { findCommandDevice } from './command-targets.ts';
 import type { ConsolePath } from './console-path-model.ts';
 import { findConsolePath } from './console-paths.ts';
 import { summarizeDialog, summarizeLaunch, summarizeMenu } from './console-summary.ts';
-import { findPlace, findRackSide, type Tools } from './find-place.ts';
+import { describePlace, findPlace, findRackSide, type Tools } from './find-place.ts';
 import { type Directions, findWrittenDirections } from './task-text.ts';
-
-export { describePlace, findPlace } from './find-place.ts';
 
 function describeConsolePath(path: ConsolePath): Directions {
   const { what, values = [] } = summarizeDialog(path);
@@ -90,3 +88,7 @@ export function describeDirections(world: World, command: Command, tools?: Tools
   const how = describeRoomAction(world, command);
   return how ? { how, values: [] } : null;
 }
+
+/** Returns a command's directions or, if it has none, its place. */
+export const describeAction = (world: World, command: Command, tools?: Tools): Directions =>
+  describeDirections(world, command, tools) ?? { how: describePlace(world, command, tools), values: [] };

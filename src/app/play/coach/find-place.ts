@@ -1,5 +1,5 @@
 import type { Command, World } from '#domain';
-import { findFaultSpec, findPart, getGenerationRules } from '#domain/selectors';
+import { findFaultSpec, findPart, findTechnicianCallOption, getGenerationRules } from '#domain/selectors';
 import { t } from '#i18n';
 import type { ConsoleId } from '#levels';
 import { getUsualPlace, type Place } from './command-places.ts';
@@ -8,7 +8,6 @@ import { startMenuFolderByConsole } from './console-path-model.ts';
 import { getConsoleTitle } from './console-summary.ts';
 import { findPowerShellStep } from './powershell-steps.ts';
 import { listPromptLines } from './prompt-steps.ts';
-import { findCallOption } from './task-values.ts';
 
 /** The consoles that a level lists. If they are not given, every console counts as available. */
 export type Tools = readonly ConsoleId[] | undefined;
@@ -26,7 +25,8 @@ const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
 /** Returns where to issue a command, or null if the level offers no way to issue it. */
 export function findPlace(world: World, command: Command, tools?: Tools): Place | null {
   if (findPowerShellStep(world, command) !== null) return 'powershell';
-  if (command.type === 'callTechnician' && findCallOption(world, command) === undefined) return null;
+  if (command.type === 'callTechnician' && findTechnicianCallOption(world, command) === undefined)
+    return null;
   const usual = getUsualPlace(command);
   if (usual === null || !isConsole(usual)) return usual;
   if (getGenerationRules(world).isServerCore) return usual === 'powershell' ? usual : null;

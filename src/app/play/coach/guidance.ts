@@ -33,6 +33,8 @@ export interface Guidance {
   readonly soloTask?: string;
   /** The objective for which a colleague offers help. */
   readonly offeredObjective?: string;
+  /** An action that no control on the screen offers, so the coach shows a button for it. */
+  readonly offer?: { readonly label: string; readonly perform: () => void };
   /** The areas to highlight. Empty if there is no control to use. */
   readonly boxes: readonly PageRect[];
   /** The target element. Null for a location on the rack room canvas. */
@@ -105,6 +107,17 @@ export function pointAtControl(element: HTMLElement, name = readControlLabel(ele
     },
   };
 }
+
+/** Returns guidance that highlights a drop-down list and asks the trainee to choose an option. */
+export const pointAtOption = (list: HTMLSelectElement, option: HTMLOptionElement): Guidance => ({
+  what: t('coach:choose', { value: option.text }),
+  boxes: [elementBounds(list)],
+  element: list,
+  perform: () => {
+    list.value = option.value;
+    list.dispatchEvent(new Event('change', { bubbles: true }));
+  },
+});
 
 /** Guidance that highlights nothing. */
 export const textGuidance = (what: string): Guidance => ({ what, boxes: [], element: null });

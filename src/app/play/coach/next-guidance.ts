@@ -1,13 +1,16 @@
-import { describeWeaknessFix } from '#content';
-import { type Command, getRemedyCommands, listFixableWeaknesses, type World } from '#domain';
-import { findNodeByName, isEnding, listInjectedFaults } from '#domain/selectors';
-import { t, translate } from '#i18n';
-import { listHandoverWeaknesses } from '#session';
+import type { Command } from '#domain';
+import { findNodeByName } from '#domain/selectors';
+import { t } from '#i18n';
+import type { NextStep, Retreat } from '#session';
 import type { Game } from '../../game/game.ts';
+import { getAdvisor } from '../../game/help/advisor.ts';
+import { describeProblem } from '../../game/help/symptom-text.ts';
+import { getToolStore } from '../../game/help/tools.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
-import { describeMissingParts } from '../../game/missing-parts.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import { describeAction } from './directions.ts';
 import { pointAtFailover } from './failover-walkthrough.ts';
+import { findPlace } from './find-place.ts';
 import {
   findUsableElement,
   type Guidance,
@@ -15,7 +18,8 @@ import {
   pointAtControl,
   textGuidance,
 } from './guidance.ts';
-import { getNextSolutionStep } from './next-step.ts';
+import { needsHiddenPanel } from './hidden-panels.ts';
+import { pointAtCall } from './point-at-call.ts';
 import {
   pointAtBreaker,
   pointAtInstallation,
@@ -49,68 +53,71 @@ export function nextGuidance(game: Game, room: RoomHandle | null, preferences: C
 function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {
   const { session, director } = game;
   const { world } = session.frame();
-  const step = getNextSolutionStep(session);
-  if (step.kind === 'ended') {
+  const step = getAdvisor(game).get();
+  if (step?.kind === 'none') {
     const link = findUsableElement('.top-ended a');
     return link === null
       ? textGuidance(t('coach:ended'))
       : { ...pointAtControl(link), goal: t('coach:ended') };
   }
-  const isIdle = step.kind === 'offPath' || (step.kind === 'wait' && step.pending === null);
-  if (isIdle && isEnding(world)) return describeHandover({ session, room });
-  if (isIdle && needsRepair(world)) return textGuidance(t('coach:noRecovery'));
+  if (step?.kind === 'undo' || step?.kind === 'restart') return pointAtRetreat(step);
   const view = director.current();
-  const id = view?.id ?? '';
-  const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
-  if (step.kind === 'wait') {
+  const objective = view
+    ? getLocalizedLevelText(session.level, preferences.language, world)?.objectives[view.id]
+    : undefined;
+  if (step?.kind === 'wait') {
     // An objective that consists of watching can say what to look for.
     const watched =
-      view?.progress.isAwaited && objective?.why !== undefined
+      view?.progress.isAwaited && objective?.why !== undefined && step.until === null
         ? { goal: objective.title, why: objective.why }
         : {};
-    return pointAtFailover(game) ?? { ...pointAtWait(game, step.pending), ...watched };
+    return pointAtFailover(game) ?? { ...pointAtWait(game, step.until), ...watched };
   }
   const solo = view && getSoloGuidance(view, objective);
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
-  if (step.kind === 'offPath') {
-    const [missing] = view === null ? [] : describeMissingParts(game, view);
-    return {
-      ...textGuidance(t('coach:offPath')),
-      goal: objective?.title ?? id,
-      ...(missing && { why: missing }),
-    };
-  }
-  // The reason for a solo task has been given already, and a correction does not serve the objective.
-  const hasOwnReason = view?.isSolo || view?.steps.some((one) => one.solo) || step.isCorrection;
+  if (step === null) return pointAtFailover(game) ?? { ...textGuidance(t('hints:looking')), isVague: true };
+  if (step.purpose.kind === 'close')
+    return { ...textGuidance(t('coach:wrapUp')), goal: t('debrief:handover.title') };
+  // The reason for a solo task has been given already, and a repair has a reason of its own.
+  const hasOwnReason = view?.isSolo || view?.steps.some((one) => one.solo) || step.purpose.kind === 'repair';
   const reason = objective?.why === undefined || hasOwnReason ? {} : { why: objective.why };
-  const { how, ...task } = describeTask(world, step.clearsPortFor ?? step.command);
-  const pointer = pointAtCommand({ session, room }, step.command);
-  const fallback: Guidance = how === undefined ? { ...textGuidance(''), isVague: true } : textGuidance(how);
-  const correction = step.clearsPortFor && { goal: t('coach:wrongCable', { goal: task.goal }) };
-  return { ...task, ...reason, ...correction, ...(pointer ?? fallback) };
+  return { ...describeGoal(game, step), ...reason, ...pointAtAction(game, room, step.command) };
 }
 
-/** The reference solution has no step for an instructor's fault from which the cluster cannot recover. */
-const needsRepair = (world: World): boolean =>
-  listInjectedFaults(world).length > 0 &&
-  Object.values(world.ledger.open).some(({ kind }) => kind === 'diagnosis');
+/** The banner above the room gives the reason, and has the button. */
+function pointAtRetreat({ kind }: Retreat): Guidance {
+  const button = findUsableElement('.setback .retreat-button');
+  const text =
+    kind === 'restart'
+      ? textGuidance(t('hints:retreat.restart'))
+      : { ...textGuidance(''), isVague: true as const };
+  return { ...(button === null ? text : pointAtControl(button)), goal: t('hints:retreat.goal') };
+}
 
-/** No fault follows in the wrap-up, so waiting would only use up the time for repairs. */
-function describeHandover(context: RoomGuidanceContext): Guidance {
-  const { world } = context.session.frame();
-  const [first] = listHandoverWeaknesses(context.session);
-  if (first === undefined) return { ...textGuidance(t('coach:wrapUp')), goal: t('debrief:handover.title') };
-  const fix = describeWeaknessFix(first, translate);
-  const fixable = listFixableWeaknesses(world).find(
-    ({ weakness, subject }) => weakness === first.weakness && subject === first.subject,
-  );
-  const [remedy] = fixable === undefined ? [] : getRemedyCommands(world, fixable);
-  // The texts of the consoles are loaded only for a level whose solution uses them.
-  const isCabling = remedy?.type === 'connectCable' || remedy?.type === 'disconnectCable';
-  const pointer = isCabling ? pointAtCommand(context, remedy) : null;
-  return pointer === null
-    ? { ...textGuidance(fix), goal: t('debrief:handover.title') }
-    : { ...pointer, goal: fix };
+function describeGoal({ session }: Game, { command, purpose }: Extract<NextStep, { readonly kind: 'act' }>) {
+  const { world } = session.frame();
+  const clearsPort = purpose.kind === 'prepare' && command.type === 'disconnectCable';
+  const { goal, why } = describeTask(world, clearsPort ? purpose.next : command);
+  return {
+    goal: clearsPort ? t('coach:wrongCable', { goal }) : goal,
+    ...(why !== undefined && { why }),
+    ...(purpose.kind === 'repair' && { why: describeProblem(purpose.problem) }),
+  };
+}
+
+/** Points at the next control for a command. Where it finds none, it gives the directions as text. */
+function pointAtAction(game: Game, room: RoomHandle | null, command: Command): Guidance {
+  const { session } = game;
+  const { world } = session.frame();
+  if (needsHiddenPanel(world, command)) return textGuidance(t('hints:showAll'));
+  const tools = getToolStore(game).get();
+  const pointer =
+    findPlace(world, command, tools) === 'command-prompt' ? null : pointAtCommand({ session, room }, command);
+  if (pointer !== null) return pointer;
+  const { how, values } = describeAction(world, command, tools);
+  const text = { ...textGuidance(how), values: values.map((one) => ({ ...one, isCurrent: false })) };
+  // The control of a highlighted command can be a moment away.
+  return describeTask(world, command, tools).how === undefined ? { ...text, isVague: true } : text;
 }
 
 function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {
@@ -132,6 +139,8 @@ function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidanc
       return pointAtBreaker(context, command);
     case 'enableArrayDisk':
       return pointAtLun(context, command);
+    case 'callTechnician':
+      return pointAtCall(world, command);
     case 'orderPart':
       return pointAtOrder(command);
     case 'shutDownComputer': {

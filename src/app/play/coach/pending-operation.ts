@@ -5,9 +5,11 @@ import {
   computerState,
   findDelivery,
   findRebuild,
+  isColleagueWorking,
   isGroupBusy,
   listInstallations,
   listRaidDisks,
+  listWork,
   resourceState,
   rows,
 } from '#domain/selectors';
@@ -22,7 +24,7 @@ const explainedJobs = [
 ] as const;
 
 /** The waits for hardware, during which the cluster can be managed as usual. */
-export const hardwareWaits = ['installation', 'delivery', 'rebuild'] as const;
+const hardwareWaits = ['installation', 'delivery', 'visit', 'rebuild'] as const;
 
 /** An operation that finishes without the trainee, and the name of the node or group that it affects. */
 export interface PendingOperation {
@@ -43,8 +45,7 @@ const JOINING_STATES = ['starting', 'joining', 'arbitrating', 'forming'];
 
 /** Returns a colleague's work, job, startup, shutdown, group transition or repair that is in progress. */
 export function findPendingOperation(world: World): PendingOperation | null {
-  if (world.goal.delegations?.some(({ state }) => state === 'working'))
-    return { kind: 'colleague', name: '' };
+  if (isColleagueWorking(world)) return { kind: 'colleague', name: '' };
   const job = rows(world, 'job').find(({ state }) => state === 'running');
   if (job !== undefined)
     return {
@@ -68,5 +69,6 @@ function findHardwareWait(world: World): PendingOperation | null {
   if (installation !== undefined)
     return { kind: 'installation', name: world.entities.device[installation.part.device]?.name ?? '' };
   if (findDelivery(world) !== undefined) return { kind: 'delivery', name: '' };
+  if (listWork(world).some(({ kind }) => kind === 'visit')) return { kind: 'visit', name: '' };
   return rebuilding === undefined ? null : { kind: 'rebuild', name: String(rebuilding.number) };
 }

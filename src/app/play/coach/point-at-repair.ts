@@ -1,7 +1,6 @@
 import type { CommandOf } from '#domain';
 import { findPart, getBayOfPart, rows } from '#domain/selectors';
 import { t } from '#i18n';
-import { elementBounds } from '../messages/page-geometry.ts';
 import { installPart, removePart, replaceCable, resetBreaker } from '../rack-room/part-commands.ts';
 import { formatPartName, formatSpare } from '../rack-room/part-text.ts';
 import { getSpareOptionId } from '../rack-room/spare-choices.ts';
@@ -11,6 +10,7 @@ import {
   findUsableElement,
   type Guidance,
   pointAtControl,
+  pointAtOption,
 } from './guidance.ts';
 import { onRack, pointAtRoom, type RoomGuidanceContext } from './point-in-room.ts';
 
@@ -126,17 +126,7 @@ export function pointAtOrder(command: CommandOf<'orderPart'>): Guidance | null {
   for (const list of form.querySelectorAll('select')) {
     const value = String(Reflect.get(command, list.name));
     const option = [...list.options].find((one) => one.value === value);
-    if (option === undefined || option.selected) continue;
-    const perform = () => {
-      list.value = value;
-      list.dispatchEvent(new Event('change', { bubbles: true }));
-    };
-    return {
-      what: t('coach:choose', { value: option.text }),
-      boxes: [elementBounds(list)],
-      element: list,
-      perform,
-    };
+    if (option?.selected === false) return pointAtOption(list, option);
   }
   return pointAt(form.querySelector<HTMLElement>('[type=submit]'));
 }

@@ -3,7 +3,6 @@ import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
 import type { PageRect } from '../messages/page-geometry.ts';
-import { elementBounds } from '../messages/page-geometry.ts';
 import {
   plugInCable,
   submitPowerButtonHold,
@@ -18,6 +17,7 @@ import {
   findUsableElement,
   type Guidance,
   pointAtControl,
+  pointAtOption,
   textGuidance,
 } from './guidance.ts';
 
@@ -83,15 +83,7 @@ function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
   const option = [...list.options].find(({ value }) => value === to);
   const plug = list.form?.querySelector<HTMLElement>('[type=submit]');
   if (list.value.startsWith(device) || option === undefined) return plug ? pointAtControl(plug) : null;
-  return {
-    what: t('coach:choose', { value: option.text }),
-    boxes: [elementBounds(list)],
-    element: list,
-    perform: () => {
-      list.value = to;
-      list.dispatchEvent(new Event('change', { bubbles: true }));
-    },
-  };
+  return pointAtOption(list, option);
 }
 
 const RACK_BUTTON = '.play:not([data-view=wiring]) .stage-rack[aria-pressed=false]';

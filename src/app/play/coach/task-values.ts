@@ -1,13 +1,6 @@
 import { faultTargetName } from '#content';
-import {
-  type Command,
-  type CommandOf,
-  type CommandType,
-  findAffectedObjectName,
-  type PortId,
-  type World,
-} from '#domain';
-import { listTechnicianCallOptions } from '#domain/selectors';
+import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
+import { findTechnicianCallOption } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { withoutColon } from './console-summary.ts';
@@ -56,16 +49,8 @@ const listRuleEntries = ({ rules }: Pick<CommandOf<'setNlbPortRules'>, 'rules'>)
     ].join(', '),
   ]);
 
-/** Finds the entry in the technician's dialog box, which can name the same object in a different way. */
-export function findCallOption(world: World, { fault, target }: CommandOf<'callTechnician'>) {
-  const hit = findAffectedObjectName(world, fault, target);
-  return listTechnicianCallOptions(world).find(
-    (option) => option.fault === fault && findAffectedObjectName(world, fault, option.target) === hit,
-  );
-}
-
 const listCallEntries: EntryLister<'callTechnician'> = (command, world) => {
-  const { fault, target } = findCallOption(world, command) ?? command;
+  const { fault, target } = findTechnicianCallOption(world, command) ?? command;
   const name = faultTargetName(target, (port) => formatPortName(world, port as PortId));
   return [
     [t('room:call.what'), translate(`room:call.kind.${fault}`, {})],

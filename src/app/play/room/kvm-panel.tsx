@@ -2,6 +2,8 @@ import { type ReactNode, Suspense, use, useCallback, useEffect, useRef, useState
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
+import { getToolStore } from '../../game/help/tools.ts';
+import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { focusShell } from './focus-shell.ts';
@@ -27,6 +29,7 @@ export function KvmPanel(props: {
   const shown = isCovered ? null : node;
   const { session } = props.game;
   const onFrontConsole = useReportedView(props.game, node);
+  const tools = useStore(getToolStore(props.game));
   const onHelp = use(OpenHandbookContext);
   const [wasOpened, setWasOpened] = useState(node !== null);
   if (node !== null && !wasOpened) setWasOpened(true);
@@ -59,7 +62,7 @@ export function KvmPanel(props: {
               session={session}
               node={shown}
               showsWorkstation={isWorkstation}
-              tools={session.level.tools}
+              tools={tools}
               onHelp={onHelp}
               onFrontConsole={onFrontConsole}
             />

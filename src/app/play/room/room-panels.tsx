@@ -20,6 +20,7 @@ import { ClientAccessPanel } from './client-access-panel.tsx';
 import { isCompactScreen } from './compact-screen.ts';
 import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { OpenHandbookContext } from './handbook-provider.tsx';
+import { GeneralHints } from './help/lazy-hints.tsx';
 import { EvidencePanel } from './incident/evidence-list.tsx';
 import { SuspectButton } from './incident/suspect-button.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
@@ -43,6 +44,7 @@ import { WiringSummary } from './wiring-summary.tsx';
 import './sidebar.css';
 
 export { ClusterDiagram } from '../cluster-view/cluster-diagram.tsx';
+export { Setbacks } from './help/setbacks.tsx';
 export { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
 
 export type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
@@ -226,6 +228,7 @@ export function Sidebar(props: {
         {visible.all && <RunningJobsPanel game={game} world={world} />}
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
         <div className="side-rest" tabIndex={0}>
+          {game.can.hints && <GeneralHints game={game} />}
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}

@@ -1,4 +1,4 @@
-import { use, useEffect, useEffectEvent, useState } from 'react';
+import { type PropsWithChildren, use, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
 import { getLevelActivity, type Session } from '#session';
@@ -16,6 +16,7 @@ import { isCompactScreen } from './compact-screen.ts';
 import { PanelIntroduction } from './gradual/panel-introduction.tsx';
 import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { HandbookProvider } from './handbook-provider.tsx';
+import { RestartContext } from './help/restart-context.ts';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
@@ -58,81 +59,88 @@ function Room(props: GameLayoutProps) {
   useEffect(() => {
     if (isReady) onReady();
   }, [isReady]);
+  const onHint = () => isCompactScreen() && show('pager');
+  const onRestartPrompt = () => setDialog('restart');
   const onHelp = () => setDialog('help');
   const onBriefing = () => setDialog('briefing');
   usePlayScreenShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });
   return (
-    <div
-      className="app-screen play"
-      data-view={view}
-      data-gradual={!visible.all}
-      data-sidebar={visible.objectives}
-    >
-      <TopBar
-        game={game}
-        onHint={() => isCompactScreen() && show('pager')}
-        onHelp={onHelp}
-        onBriefing={onBriefing}
-        onRestart={() => setDialog('restart')}
-      />
-      <Banners game={game} banner={props.banner} />
-      {visible.objectives &&
-        (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
-      <RoomStage
-        game={game}
-        panes={panes}
-        diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
-        withoutRacks={props.withoutRacks}
-        onParts={() => setDialog('parts')}
+    <RestartContext value={onRestartPrompt}>
+      <div
+        className="app-screen play"
+        data-view={view}
+        data-gradual={!visible.all}
+        data-sidebar={visible.objectives}
       >
-        {Panels !== null && (
-          <Panels.Overlays
+        <TopBar
+          game={game}
+          onHint={onHint}
+          onHelp={onHelp}
+          onBriefing={onBriefing}
+          onRestart={onRestartPrompt}
+        />
+        <Banners game={game} banner={props.banner}>
+          {Panels !== null && <Panels.Setbacks game={game} onHint={onHint} />}
+        </Banners>
+        {visible.objectives &&
+          (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
+        <RoomStage
+          game={game}
+          panes={panes}
+          diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
+          withoutRacks={props.withoutRacks}
+          onParts={() => setDialog('parts')}
+        >
+          {Panels !== null && (
+            <Panels.Overlays
+              game={game}
+              view={view}
+              node={node}
+              isCovered={panes.dock.placement === 'front'}
+              onScreen={openScreen}
+              onShowPort={panes.hasRacks ? panes.showPort : undefined}
+              onParts={() => setDialog('parts')}
+              onClose={() => show('room')}
+            />
+          )}
+        </RoomStage>
+        {Panels !== null && visible.objectives && (
+          <Panels.Sidebar
             game={game}
-            view={view}
-            node={node}
-            isCovered={panes.dock.placement === 'front'}
             onScreen={openScreen}
-            onShowPort={panes.hasRacks ? panes.showPort : undefined}
-            onParts={() => setDialog('parts')}
-            onClose={() => show('room')}
+            extraCall={props.extraCall}
+            aside={aside}
+            afterInspector={afterInspector}
           />
         )}
-      </RoomStage>
-      {Panels !== null && visible.objectives && (
-        <Panels.Sidebar
-          game={game}
-          onScreen={openScreen}
-          extraCall={props.extraCall}
-          aside={aside}
-          afterInspector={afterInspector}
-        />
-      )}
-      {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
-      <SoundCaptions game={game} />
-      <MessageLayer session={session} />
-      {!visible.all && <PanelIntroduction pacer={game.pacer} isHidden={dialog !== 'none'} />}
-      {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
-      {Panels !== null && (
-        <Panels.Dialogs
-          open={dialog}
-          game={game}
-          onClose={() => setDialog('none')}
-          onRestart={onRestart}
-          restartWarning={restartWarning}
-          briefingNote={props.briefingNote}
-        />
-      )}
-    </div>
+        {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
+        <SoundCaptions game={game} />
+        <MessageLayer session={session} />
+        {!visible.all && <PanelIntroduction pacer={game.pacer} isHidden={dialog !== 'none'} />}
+        {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
+        {Panels !== null && (
+          <Panels.Dialogs
+            open={dialog}
+            game={game}
+            onClose={() => setDialog('none')}
+            onRestart={onRestart}
+            restartWarning={restartWarning}
+            briefingNote={props.briefingNote}
+          />
+        )}
+      </div>
+    </RestartContext>
   );
 }
 
 /** The row for offers and warnings that are not about anything on the screen. */
-function Banners({ game, banner }: Pick<GameLayoutProps, 'game' | 'banner'>) {
+function Banners({ game, banner, children }: PropsWithChildren<Pick<GameLayoutProps, 'game' | 'banner'>>) {
   const { t } = useTranslation('room');
   return (
     <section className="banners" aria-label={t('play.banners')}>
       <EngineErrorNotice />
       {banner}
+      {children}
       <StorageWarning />
       <NewBuildNotice />
       <NewerRulesNotice session={game.session} />

@@ -12,7 +12,6 @@ import { formatNumber, formatPercent } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
-import { modes } from '../../game/modes.ts';
 import { useSessionValue, useThrottledWorld, useWorld } from '../../game/use-frame.ts';
 import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
@@ -24,7 +23,7 @@ import { HelpMenu } from './help/help-menu.tsx';
 import { RisksButton } from './risks/risks-button.tsx';
 import { RunEndedNotice } from './run-ended-notice.tsx';
 import { SilenceAlarmButton } from './silence-alarm-button.tsx';
-import { UndoButton } from './undo.tsx';
+import { canUndo, UndoButton } from './undo.tsx';
 import './top-bar.css';
 
 /** Shows the clock, speed controls, score and menu. Only the readings follow the world, so the controls stay idle. */
@@ -58,7 +57,7 @@ export function TopBar({
       )}
       <div className="top-actions">
         <SilenceAlarmButton session={session} />
-        {game.can.controls && modes[game.mode].commands === 'local' && <UndoButton game={game} />}
+        {canUndo(game) && <UndoButton game={game} />}
         <RunEndedNotice game={game} />
       </div>
       <HelpMenu game={game} onHint={onHint} onBriefing={onBriefing} onShortcuts={onHelp} />

@@ -4,9 +4,10 @@ import { describeCommand } from '#content';
 import type { Command } from '#domain';
 import { translate } from '#i18n';
 import type { CommandLogEntry } from '#kernel';
-import { getLevelActivity } from '#session';
+import { getLevelActivity, type ReturnPoint, returnTo } from '#session';
 import type { Game } from '../../game/game.ts';
 import { isHistoryPending, prepareHistory } from '../../game/history/prepare-history.ts';
+import { modes } from '../../game/modes.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { showNotice } from '../messages/notices.ts';
@@ -31,28 +32,42 @@ export function UndoButton({ game }: { readonly game: Game }) {
   );
 }
 
+/** In a team or on a watched desk, the run is not this browser's to change. */
+export const canUndo = ({ can, mode }: Game): boolean => can.controls && modes[mode].commands === 'local';
+
 async function undo(game: Game): Promise<void> {
-  const { undoHistory, session } = game;
-  const action = undoHistory.lastAction();
-  if (action === null) return;
-  if (isHistoryPending(session) && session.savedHistory?.request.log.includes(action)) {
-    showNotice('routine', translate('app:history.replaying', {}));
-    // The trainee can act, or press the button again, in the meantime.
-    if ((await prepareHistory(session)) !== null || undoHistory.lastAction() !== action) return;
-  }
-  undoBackTo(game, action);
+  const action = game.undoHistory.lastAction();
+  if (action === null || (needsHistory(game, action.at) && !(await loadHistory(game)))) return;
+  game.undoHistory.undo();
+  confirmUndo(game, action);
 }
 
-/** Undoes an action and everything that followed it. */
-export function undoBackTo({ undoHistory, session }: Game, action: CommandLogEntry<Command>): void {
-  while (undoHistory.lastAction() !== null && session.log().includes(action)) undoHistory.undo();
-  const { world } = session.frame();
+/** Returns to a point that Help has proposed. */
+export async function undoBackTo(game: Game, point: ReturnPoint): Promise<void> {
+  if (needsHistory(game, point.at) && !(await loadHistory(game))) return;
+  returnTo(game.session, point);
+  confirmUndo(game, point.isBeforeAction ? point.undone[0] : undefined);
+}
+
+const needsHistory = ({ session }: Game, at: number): boolean =>
+  isHistoryPending(session) && at <= (session.savedHistory?.request.at ?? 0);
+
+/** Replays a resumed run's history. Returns false if the undo must not go ahead. */
+async function loadHistory({ session }: Game): Promise<boolean> {
+  showNotice('routine', translate('app:history.replaying', {}));
+  const describeLog = () => `${session.log().length} ${session.takenBack()}`;
+  const before = describeLog();
+  // The trainee can act, or press the button again, in the meantime.
+  return (await prepareHistory(session)) === null && describeLog() === before;
+}
+
+function confirmUndo({ session }: Game, action: CommandLogEntry<Command> | undefined): void {
+  const time = formatSimulatedClock(session.frame().world);
+  const deed = action && describeCommand(action.command, translate);
+  const key = getLevelActivity(session.level).hasSimulation ? 'done' : 'doneUntimed';
   showNotice(
     'done',
-    translate(getLevelActivity(session.level).hasSimulation ? 'room:undo.done' : 'room:undo.doneUntimed', {
-      deed: describeCommand(action.command, translate),
-      time: formatSimulatedClock(world),
-    }),
+    translate(`room:undo.${deed === undefined ? 'returned' : key}`, { deed: deed ?? '', time }),
   );
 }
 

@@ -1,10 +1,10 @@
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 
 async function loadRoomPanels() {
-  const { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Sidebar } = await import(
+  const { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Setbacks, Sidebar } = await import(
     './room-panels.tsx'
   );
-  return { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Sidebar };
+  return { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Setbacks, Sidebar };
 }
 
 /**

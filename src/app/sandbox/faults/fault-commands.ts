@@ -10,8 +10,7 @@ import {
   listSiteDevices,
   storesOf,
 } from '#domain/selectors';
-import type { Session } from '#session';
-import type { ActiveFault } from './active-faults.ts';
+import type { ActiveFault, Session } from '#session';
 import type { FaultOffer } from './fault-offers.ts';
 
 const accepted: CommandResult = { ok: true, warnings: [] };

@@ -20,7 +20,7 @@ import {
   quorumResource,
   rows,
 } from '#domain/selectors';
-import { isFaultPresent } from './active-faults.ts';
+import { isFaultPresent } from '#session';
 
 /** One choice in the fault panel. A partition of all networks consists of one fault per network. */
 export type FaultOffer = readonly [FaultOnTarget, ...FaultOnTarget[]];

@@ -17,8 +17,7 @@ import {
 } from '#domain/selectors';
 import { DAY_MS, MINUTE_MS, ms } from '#kernel';
 import type { Session } from '#session';
-import { findLogEntry } from '#session';
-import { type ActiveFault, isFaultPresent, listActiveFaults } from '../faults/active-faults.ts';
+import { type ActiveFault, findLogEntry, isFaultPresent, listActiveFaults } from '#session';
 import { findFaultClues } from './fault-clues.ts';
 
 /** The time between the present and the start of the lab, in which the latest fault shows its symptoms. */

@@ -22,3 +22,14 @@ export function listTechnicianCallOptions(world: World): readonly FaultOnTarget[
     return target.kind !== 'port' || world.entities.port[target.port as PortId]?.portKind !== 'inlet';
   });
 }
+
+/** Finds the option that reports a fault. It can name the same object in a different way. */
+export function findTechnicianCallOption(
+  world: World,
+  { fault, target }: FaultOnTarget,
+): FaultOnTarget | undefined {
+  const hit = findAffectedObjectName(world, fault, target);
+  return listTechnicianCallOptions(world).find(
+    (option) => option.fault === fault && findAffectedObjectName(world, fault, option.target) === hit,
+  );
+}

@@ -1,6 +1,9 @@
 import type { World } from '../../core/world.ts';
 import type { Objective } from '../goal.ts';
+import { listFixGaps } from '../incident/fix-conditions.ts';
+import { listUnfixedCauses } from '../incident/incident-state.ts';
 import { evaluatePredicate, listMissingParts } from '../predicates.ts';
+import { isUndone } from '../standing-objectives.ts';
 import { isTaskPart, isUnbuiltPart, type MissingParts } from './missing-part.ts';
 import { listPlanDeviations } from './plan-deviations.ts';
 
@@ -33,3 +36,15 @@ export function listVisibleMissingParts(world: World, objective: Objective): Mis
   const { incident, outcome } = world.goal;
   return incident !== undefined && outcome === 'running' ? parts.filter(isTaskPart) : parts;
 }
+
+/** Lists everything that the current objectives and the level's plan lack, including what a case hides. */
+export const listOpenMissingParts = (world: World): MissingParts => [
+  ...world.goal.objectives
+    .filter((one) => isUndone(one) || (one.metAt === null && isObjectiveUnlocked(world, one)))
+    .flatMap(({ predicate, plan }) => [
+      ...listPlanDeviations(world, plan),
+      ...listMissingParts(world, predicate),
+    ]),
+  ...listUnfixedCauses(world).flatMap((cause) => listFixGaps(world, cause)),
+  ...listPlanDeviations(world, world.goal.handover?.plan),
+];

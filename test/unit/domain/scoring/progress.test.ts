@@ -92,6 +92,7 @@ describe('repair progress', () => {
     session.submit({ type: 'resumeNode', node: 'NODE2' });
     expect(repairProgress(session)).toBe('1 of 6');
     submitAndWait(session, powerCable('ARRAY1/psu2', 'UPS-A/out5'), { type: 'pauseNode', node: 'NODE1' });
-    expect(repairProgress(session)).toBe('2 of 7');
+    // A new gap does not change the total.
+    expect(repairProgress(session)).toBe('2 of 6');
   });
 });

@@ -3,13 +3,14 @@ import { useTranslation } from 'react-i18next';
 import { isShift } from '#domain/selectors';
 import { isClockForced, isQuietShift, type Pace, type Pacer } from '#session';
 import type { Game } from '../../../game/game.ts';
+import { formatSpan } from '../../../game/span-text.ts';
 import { usePaceStatus, useSessionValue, useThrottledWorld } from '../../../game/use-frame.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { type MenuAction, MenuButton } from '../../../shell/controls/menu.tsx';
 import { showNotice } from '../../messages/notices.ts';
-import { describeSkip, formatSpan } from './skip-text.ts';
+import { describeSkip } from './skip-text.ts';
 
 const SPEEDS = [1, 10, 60] as const;
 

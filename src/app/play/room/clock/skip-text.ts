@@ -1,19 +1,18 @@
 import { formatJobName } from '#content';
 import type { World } from '#domain';
-import { computerState, type Work, type WorkKind } from '#domain/selectors';
-import { formatDuration, t, translate } from '#i18n';
-import { hours, minutes } from '#kernel';
+import { computerState, findGroupByName, type Work, type WorkKind } from '#domain/selectors';
+import { t, translate } from '#i18n';
 import type { SkipPlan } from '#session';
+import { formatSpan } from '../../../game/span-text.ts';
 
 /** The work whose end the panel of running jobs also shows. */
 const TIMED_WORK: readonly WorkKind[] = ['job', 'maintenance', 'visit', 'delivery', 'rebuild'];
 
-/** Formats a span in its largest whole unit, rounded up to a minute. */
-export function formatSpan(spanMs: number): string {
-  if (spanMs % hours(24) === 0) return t('room:clock.days', { count: spanMs / hours(24) });
-  if (spanMs % hours(1) === 0) return t('room:clock.hours', { count: spanMs / hours(1) });
-  const count = Math.ceil(spanMs / minutes(1));
-  return count < 60 ? t('room:clock.minutes', { count }) : formatDuration(minutes(count));
+/** The label names a group only if the trainee has started or stopped it, and never a resource (T6). */
+function getOutcome(world: World, { kind, name, isOwn }: Work): WorkKind | 'stable' {
+  if (kind !== 'online' && kind !== 'offline') return kind;
+  if (!isOwn) return 'stable';
+  return findGroupByName(world, name) === undefined ? 'settling' : kind;
 }
 
 function describeWorkSkip(world: World, work: Work): string {
@@ -22,7 +21,7 @@ function describeWorkSkip(world: World, work: Work): string {
   // A member's restart ends only when it has joined the cluster again.
   const isRejoining =
     node?.clusterMember === true && (work.kind === 'restart' || computerState(world, node.id) === 'starting');
-  const text = t(`room:clock.until.${isRejoining ? 'join' : work.kind}`, { name });
+  const text = t(`room:clock.until.${isRejoining ? 'join' : getOutcome(world, work)}`, { name });
   return TIMED_WORK.includes(work.kind) ? `${text} · ${formatSpan(work.endsAt - world.now)}` : text;
 }
 

@@ -1,15 +1,21 @@
-import { use, useState } from 'react';
+import { use } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findAnswerHints, type ObjectiveView } from '#session';
+import { canPlanHelp, findAnswerHints, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
+import {
+  countGeneralHints,
+  getHintRequests,
+  listOpenObjectives,
+  revealHints,
+} from '../../../game/help/hint-requests.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { describeMissingParts } from '../../../game/missing-parts.ts';
 import { useHasSeenAnswer } from '../../../game/use-seen-answer.ts';
-import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { type MenuAction, MenuButton } from '../../../shell/controls/menu.tsx';
 import { useCoachToggle } from '../coach-switch.tsx';
 import { VisiblePanelsContext } from '../gradual/visible-panels.ts';
 import { OpenHandbookContext } from '../handbook-provider.tsx';
+import { useAnswerPrompt } from './use-answer-prompt.tsx';
 
 interface HelpMenuProps {
   readonly game: Game;
@@ -19,26 +25,27 @@ interface HelpMenuProps {
   readonly onShortcuts: () => void;
 }
 
-const listOpenObjectives = ({ director }: Game): readonly ObjectiveView[] =>
-  director.objectives().filter(({ state, isUndone }) => state === 'open' || isUndone);
-
 const isAnswerNext = ({ session }: Game, { id, hintsShown }: ObjectiveView): boolean =>
   findAnswerHints(session.level)[id] === hintsShown + 1;
 
 /** Offers what is missing, then the next hint, then the coach, and the references. */
 export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProps) {
-  const { t, i18n } = useTranslation(['room', 'app']);
-  const { director, can, session, grading } = game;
+  const { t, i18n } = useTranslation(['room', 'app', 'hints']);
+  const { director, can, session } = game;
   const coach = useCoachToggle(game);
   const openHandbook = use(OpenHandbookContext);
-  const hasHints = use(VisiblePanelsContext).objectives && can.objectives && can.hints;
-  const hasForfeited = useHasSeenAnswer(game);
-  /** The objective whose answer awaits the trainee's confirmation. */
-  const [asked, setAsked] = useState<string | null>(null);
-  const reveal = (objective: string) => {
-    setAsked(null);
-    director.revealHint(objective);
-    onHint();
+  const hasHints = use(VisiblePanelsContext).objectives && can.hints;
+  const { confirm, dialog } = useAnswerPrompt(game);
+  /** After the last hint, the trainee can ask for each further action. */
+  const toNextHint = (view: ObjectiveView | null, shown: number, all: number) => {
+    const again = t(canPlanHelp(session) ? 'hints:nextAction' : 'hints:show');
+    return {
+      label: shown < all ? t('objectives.hintStage', { stage: shown + 1, all }) : again,
+      onAction() {
+        revealHints(game, view, Math.min(shown + 1, all));
+        onHint();
+      },
+    };
   };
   const listHints = (view: ObjectiveView, isOnly: boolean): readonly (MenuAction | false)[] => {
     const title = getLocalizedLevelText(session.level, i18n.language, session.frame().world)?.objectives[
@@ -46,6 +53,8 @@ export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProp
     ]?.title;
     const named = (label: string) => (isOnly ? label : `${label}: ${title ?? view.id}`);
     const isAnswer = isAnswerNext(game, view);
+    const next =
+      view.hints > 0 && (can.answerHint || !isAnswer) && toNextHint(view, view.hintsShown, view.hints);
     return [
       view.missing.length > 0 &&
         describeMissingParts(game, view).length === 0 && {
@@ -55,18 +64,18 @@ export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProp
             onHint();
           },
         },
-      view.hintsShown < view.hints &&
-        (can.answerHint || !isAnswer) && {
-          label: named(t('objectives.hintStage', { stage: view.hintsShown + 1, all: view.hints })),
-          onAction: () => (isAnswer && grading !== null && !hasForfeited ? setAsked : reveal)(view.id),
-        },
+      next && { label: named(next.label), onAction: isAnswer ? () => confirm(next.onAction) : next.onAction },
     ];
+  };
+  const listAllHints = () => {
+    const open = listOpenObjectives(game);
+    return open.length > 0
+      ? open.flatMap((view) => listHints(view, open.length === 1))
+      : [toNextHint(null, getHintRequests(game).general.get(), countGeneralHints(game))];
   };
   const listActions = () =>
     [
-      ...(hasHints ? listOpenObjectives(game) : []).flatMap((view, _, all) =>
-        listHints(view, all.length === 1),
-      ),
+      ...(hasHints && session.frame().world.goal.outcome === 'running' ? listAllHints() : []),
       coach !== null && { label: t(coach.label), onAction: coach.toggle },
       can.objectives && { label: t('play.menuBriefing'), onAction: onBriefing },
       openHandbook !== undefined && { label: t('app:course.handbook'), onAction: () => openHandbook(null) },
@@ -78,25 +87,18 @@ export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProp
         className="help-menu"
         aria-label={t('help.open')}
         actions={listActions}
-        footer={hasHints && <HintCost game={game} hasForfeited={hasForfeited} />}
+        footer={hasHints && <HintCost game={game} />}
       >
         <span aria-hidden="true">?</span> <span className="top-word">{t('help.open')}</span>
       </MenuButton>
-      {asked !== null && (
-        <ConfirmDialog
-          title={t('objectives.answer.title')}
-          body={t('objectives.answer.body')}
-          confirm={t('objectives.answer.confirm')}
-          onConfirm={() => reveal(asked)}
-          onCancel={() => setAsked(null)}
-        />
-      )}
+      {dialog}
     </>
   );
 }
 
-function HintCost({ game, hasForfeited }: { readonly game: Game; readonly hasForfeited: boolean }) {
+function HintCost({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
+  const hasForfeited = useHasSeenAnswer(game);
   const open = listOpenObjectives(game);
   const hasAnswer = open.some(({ id }) => id in findAnswerHints(game.session.level));
   const getNote = () => {

@@ -12,6 +12,7 @@ import {
 } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
 import { getLevelActivity, type Session } from '#session';
+import { formatSpan } from '../../../game/span-text.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog, ModalForm } from '../../../shell/controls/dialog.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
@@ -19,7 +20,6 @@ import { openOrderDialog } from '../../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { formatRemovedPart, formatSpare } from '../../rack-room/part-text.ts';
 import { formatStockCount, listDriveSizes } from '../../rack-room/spare-choices.ts';
-import { formatSpan } from '../clock/skip-text.ts';
 import './repair.css';
 
 interface CartDialogProps {

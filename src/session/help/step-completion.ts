@@ -1,5 +1,7 @@
 import type { Command, CommandOf, CommandType, NodeId, PortId, World } from '#domain';
 import {
+  chartStatePath,
+  clusterServiceChartId,
   compareExchangeVersions,
   computerState,
   deviceOperatingStatus,
@@ -8,6 +10,7 @@ import {
   findComputerByDevice,
   findDeviceByName,
   findGroupByName,
+  findNetworkByName,
   findNodeByName,
   findPart,
   findResourceByName,
@@ -17,6 +20,7 @@ import {
   hasExchangeServicePack,
   listClusterNodes,
   listDomainAccounts,
+  quorumResource,
   resourceState,
   rows,
 } from '#domain/selectors';
@@ -67,6 +71,9 @@ const sameType =
 const hasNodes = (world: World, ids: readonly NodeId[], wanted: readonly string[] | undefined): boolean =>
   wanted === undefined || ids.map((id) => world.entities.node[id]?.name).join() === wanted.join();
 
+const isNodeUp = (world: World, { node }: { readonly node: string }): boolean =>
+  chartStatePath(world, clusterServiceChartId(findNodeByName(world, node)?.id ?? 'node:')) === 'up';
+
 const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   setNetworkPriority: ({ cluster, entities }, { networks }) =>
     cluster?.networkPriority.map((id) => entities.network[id]?.name).join() === networks.join(),
@@ -93,6 +100,14 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     );
     return node !== undefined && hasHung ? computerState(world, node.id) !== 'hung' : undefined;
   },
+  resetBreaker: (world, { device }) => findDeviceByName(world, device)?.tripped !== true,
+  resumeNode: (world, { node }) => findNodeByName(world, node)?.paused === false,
+  startClusterService: isNodeUp,
+  startClusterNode: isNodeUp,
+  evictNode: (world, { node }) => findNodeByName(world, node)?.clusterMember === false,
+  deleteResource: (world, { resource }) => findResourceByName(world, resource) === undefined,
+  setQuorum: (world, { resource }) => quorumResource(world)?.name === resource,
+  setNetworkProperties: (world, { network, role }) => findNetworkByName(world, network)?.role === role,
   installPart: (world, { part: name }) => {
     const part = findPart(world, name);
     return part !== undefined && getPartState(world, part) !== 'Absent';
@@ -189,74 +204,8 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   },
 };
 
-/** The fields that tell commands of one type apart. The console's node and any new names are the trainee's choice. */
-const identifyingFields: { readonly [T in CommandType]?: keyof CommandOf<T> } = {
-  fitCard: 'device',
-  removePart: 'part',
-  orderPart: 'kind',
-  resetBreaker: 'device',
-  enableArrayDisk: 'disk',
-  installWindows: 'node',
-  joinDomain: 'node',
-  restartComputer: 'node',
-  drainNode: 'node',
-  resumeClusterNode: 'node',
-  backUpNode: 'node',
-  writeRecoveryFloppy: 'node',
-  setServiceStartType: 'node',
-  convertDisk: 'disk',
-  setServerRole: 'role',
-  setNetworkProperties: 'role',
-  deleteResource: 'resource',
-  mountStore: 'storageGroup',
-  dismountStore: 'storageGroup',
-  setStoreProperties: 'storageGroup',
-};
-
-function countMatches(commands: readonly Command[], wanted: Command): number {
-  const field = identifyingFields[wanted.type] ?? 'type';
-  const matches = (one: Command) =>
-    one.type === wanted.type && Reflect.get(one, field) === Reflect.get(wanted, field);
-  return commands.filter(matches).length;
-}
-
-/**
- * Whether a command's result already exists. A command without a check of its own is complete once the trainee
- * has issued it as often as the solution does up to this point.
- */
-export function isStepComplete(
-  world: World,
-  command: Command,
-  before: readonly Command[],
-  issued: readonly Command[],
-): boolean {
+/** Whether a command's result already exists, or undefined if the world does not show that. */
+export function hasResult(world: World, command: Command, before: readonly Command[]): boolean | undefined {
   const test = completionChecks[command.type] as CompletionCheck<CommandType> | undefined;
-  return (
-    test?.(world, command as never, before) ?? countMatches(issued, command) >= countMatches(before, command)
-  );
-}
-
-const getSwitchedServer = (command: Command): string | null =>
-  command.type === 'pressPowerButton'
-    ? command.device
-    : command.type === 'shutDownComputer'
-      ? command.node
-      : null;
-
-/** Lists the commands that are still needed, in order. */
-export function listOpenSteps(
-  world: World,
-  commands: readonly Command[],
-  issued: readonly Command[],
-): readonly Command[] {
-  const isOpen = commands.map(
-    (one, index) => !isStepComplete(world, one, commands.slice(0, index + 1), issued),
-  );
-  const firstOpen = commands.findIndex((one, index) => isOpen[index] && getSwitchedServer(one) === null);
-  const due = firstOpen < 0 ? commands : commands.slice(0, firstOpen);
-  // A solution can turn a server on and off repeatedly. Only the last of those steps that is due still applies.
-  const isSuperseded = (one: Command, index: number) =>
-    getSwitchedServer(one) !== null &&
-    due.slice(index + 1).some((later) => getSwitchedServer(later) === getSwitchedServer(one));
-  return commands.filter((one, index) => isOpen[index] && !isSuperseded(one, index));
+  return test?.(world, command as never, before);
 }

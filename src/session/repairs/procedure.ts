@@ -1,22 +1,11 @@
+import { type Command, type ComputerNode, type World, YEAR_SERVICE_PACK } from '#domain';
 import {
-  type AnnouncedChange,
-  type ChangeKind,
-  type Command,
-  type ComputerNode,
-  type World,
-  YEAR_SERVICE_PACK,
-} from '#domain';
-import {
-  computerState,
-  findClusterServiceAccount,
+  findEvsByName,
   findNodeByName,
-  groupState,
+  findResourceByName,
   hasExchangeServicePack,
   listClusterNodes,
-  listGroupResources,
-  nodeState,
   rows,
-  storesOf,
 } from '#domain/selectors';
 
 /**
@@ -35,7 +24,17 @@ export function* issue(world: World, ...commands: readonly Command[]): Procedure
 export const getOwnerName = ({ entities }: World, group: keyof World['entities']['group']): string =>
   entities.node[entities.group[group]?.owner ?? 'node:']?.name ?? '';
 
-const listHostedEvss = (world: World, node: string) =>
+export const getHostOfEvs = (world: World, evs: string): string =>
+  getOwnerName(world, findEvsByName(world, evs)?.group ?? 'grp:');
+
+export const getGroupOfResource = (world: World, resource: string): string =>
+  world.entities.group[findResourceByName(world, resource)?.group ?? 'grp:']?.name ?? '';
+
+/** Applies a change that a resource accepts only while it is offline. Its group must be started afterward. */
+export const whileOffline = (world: World, resource: string, ...work: readonly Command[]): Procedure =>
+  issue(world, { type: 'offlineResource', resource }, ...work);
+
+export const listHostedEvss = (world: World, node: string) =>
   rows(world, 'evs').filter(({ group }) => getOwnerName(world, group) === node);
 
 /** Lists the cluster nodes, beginning with those that host no virtual server. */
@@ -105,80 +104,11 @@ export function* rollOutServicePack(world: World): Procedure {
   return latest;
 }
 
-/** The administrator's part of each announced change. */
-export const changeProcedures: Readonly<
-  Record<ChangeKind, (world: World, change: AnnouncedChange) => Procedure>
-> = {
-  windowsUpdates: restartEveryNode,
-  servicePack: rollOutServicePack,
-  powerWork: (world) => issue(world),
-  firmware: (world) =>
-    issue(world, ...rows(world, 'evs').map(({ name }): Command => ({ type: 'offlineGroup', group: name }))),
-  newPassword: (world, { target }) =>
-    issue(world, {
-      type: 'changeServicePassword',
-      oldPassword: findClusterServiceAccount(world)?.password ?? '',
-      password: `${target}-2007`,
-    }),
-};
+/** Repairs one kind of problem on the named object. `start` is the world at the start of the run. */
+export type Repair = (world: World, subject: string, start: World) => Procedure;
 
-/** Moves the committed logs from each full log drive to the system drive. */
-const listLogMoves = (world: World): readonly Command[] =>
-  rows(world, 'evs').flatMap(({ name: server, group, storageGroups }) =>
-    storageGroups
-      .filter(({ halted }) => halted)
-      .map(
-        ({ name }): Command => ({
-          type: 'moveLogFiles',
-          node: getOwnerName(world, group),
-          server,
-          storageGroup: name,
-          logs: 'committed',
-          destination: 'C:\\Logs',
-        }),
-      ),
-  );
-
-/** Starts whatever has stopped: computers, the Cluster service, groups and stores. */
-export function* restoreService(world: World): Procedure {
-  const stopped = rows(world, 'device').filter(
-    ({ id, switchedOn }) =>
-      !switchedOn ||
-      rows(world, 'node').some((node) => node.device === id && computerState(world, node.id) === 'off'),
-  );
-  let latest = yield* issue(
-    world,
-    ...stopped.map(({ name }): Command => ({ type: 'pressPowerButton', device: name })),
-  );
-  for (const { id, name } of listClusterNodes(latest))
-    if (nodeState(latest, id) !== 'Up') latest = yield { type: 'startClusterService', node: name };
-  const stoppedGroups = rows(latest, 'group').filter(
-    (group) => listGroupResources(latest, group).length > 0 && groupState(latest, group) !== 'Online',
-  );
-  // A node can start only one virtual server, so those that failed over to the same node return first.
-  for (const {
-    name,
-    preferredOwners: [home],
-  } of rows(latest, 'evs').length > 1 ? stoppedGroups : [])
-    latest = yield { type: 'moveGroup', group: name, to: latest.entities.node[home ?? 'node:']?.name ?? '' };
-  for (const { name } of stoppedGroups) latest = yield { type: 'onlineGroup', group: name };
-  latest = yield* issue(latest, ...listLogMoves(latest));
-  for (const evs of rows(latest, 'evs'))
-    for (const { group, store } of storesOf(evs)) {
-      const names = { server: evs.name, storageGroup: group.name, store: store.name };
-      latest = yield { type: 'mountStore', node: getOwnerName(latest, evs.group), ...names };
-    }
-  return latest;
-}
-
-/** With several virtual servers, returns each one to its own node, which frees the standby nodes. */
-export function* failBack(world: World): Procedure {
-  const groups = rows(world, 'evs').flatMap(({ group }) => world.entities.group[group] ?? []);
-  const moves = groups.flatMap(({ name, preferredOwners: [home = 'node:'] }): readonly Command[] => {
-    const to = world.entities.node[home]?.name;
-    return to === undefined || listHostedEvss(world, to).length > 0
-      ? []
-      : [{ type: 'moveGroup', group: name, to }];
-  });
-  return yield* issue(world, ...(groups.length > 1 ? moves : []));
-}
+/** Returns a repair that is a single command. */
+export const send =
+  (toCommand: (world: World, subject: string, start: World) => Command): Repair =>
+  (world, subject, start) =>
+    issue(world, toCommand(world, subject, start));

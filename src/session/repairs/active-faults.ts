@@ -1,4 +1,3 @@
-import type { ManualRepair } from '#domain';
 import {
   type FaultKind,
   type FaultOnTarget,
@@ -7,17 +6,9 @@ import {
   findAffectedObjectName,
   type World,
 } from '#domain';
-import {
-  findDeviceByName,
-  findNodeByName,
-  findPart,
-  getBayOfPart,
-  getPartState,
-  getRaidState,
-  listRaidDisks,
-} from '#domain/selectors';
+import { findDeviceByName, findNodeByName } from '#domain/selectors';
 
-/** An injected fault that is still in effect. */
+/** A fault that is still in effect. */
 export interface ActiveFault extends FaultOnTarget {
   /** The ID under which the fault appears as the cause of events. */
   readonly id: string;
@@ -50,28 +41,4 @@ export function listActiveFaults(world: World): readonly ActiveFault[] {
       latest.set(`${fault}:${hit}`, { id, fault, target });
   }
   return [...latest.values()];
-}
-
-/** Returns the work that the user must carry out to remove the fault, or undefined if the panel can repair it. */
-export function findManualRepair(
-  world: World,
-  { fault, target }: FaultOnTarget,
-): ManualRepair | 'finishReplacement' | undefined {
-  const part = target.kind === 'part' ? findPart(world, target.part) : undefined;
-  if (part !== undefined && getPartState(world, part) === 'Absent') return 'finishReplacement';
-  return faultSpecs[fault].findManualRepair?.(world, findAffectedObjectName(world, fault, target) ?? '');
-}
-
-/** Returns the key under `faults` in `sandbox.json` that reports a repair, given the world after it. */
-export function getRepairResult(world: World, { fault, target }: FaultOnTarget) {
-  const part = target.kind === 'part' ? findPart(world, target.part) : undefined;
-  const isSetDown =
-    part?.kind === 'drive' &&
-    listRaidDisks(world).some(
-      (disk) =>
-        disk.array === part.device &&
-        disk.raid.bays.includes(getBayOfPart(world, part).number) &&
-        getRaidState(world, disk) === 'Failed',
-    );
-  return isSetDown ? 'raidStillFailed' : (faultSpecs[fault].repairResult ?? 'repaired');
 }

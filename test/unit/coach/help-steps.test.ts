@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import type { Command, CommandOf } from '#domain';
 import { isRunningAsClusterMember, rows } from '#domain/selectors';
 import { ms } from '#kernel';
-import { createSession, type Session } from '#session';
-import { getNextSolutionStep } from '../../../src/app/play/coach/next-step.ts';
+import { type Advice, createSession, getNextStep, type HelpPlan, type Session } from '#session';
+import { findPendingOperation } from '../../../src/app/play/coach/pending-operation.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
 
 const zero = getBuiltInLevel('00-first-five-minutes');
 const seconds = (count: number) => ms(count * 1000);
 const suggestion = (session: Session): Command | string => {
-  const step = getNextSolutionStep(session);
-  return step.kind === 'give' ? step.command : step.kind;
+  const { step } = getNextStep(session);
+  return step.kind === 'act' ? step.command : step.kind;
 };
 
 /** Submits each suggested command, and advances time when there is none. */
@@ -21,23 +21,25 @@ function follow(
   change: (command: Command) => Command = (command) => command,
 ): readonly string[] {
   const submitted: string[] = [];
+  let previous: HelpPlan | null = null;
   while (session.frame().world.now < untilMs) {
-    const step = getNextSolutionStep(session);
-    if (step.kind === 'ended') break;
-    if (step.kind === 'give') {
-      submitted.push(step.command.type);
+    const { step, plan }: Advice = getNextStep(session, { previous });
+    previous = plan;
+    if (step.kind !== 'act' && step.kind !== 'wait') break;
+    if (step.kind === 'act') {
+      if (step.purpose.kind !== 'close') submitted.push(step.command.type);
       expect(session.submit(change(step.command))).toMatchObject({ ok: true });
     } else session.advanceTo(ms(session.frame().world.now + 5000));
   }
   return submitted;
 }
 
-describe("the coach's next step", () => {
+describe("Help's next step", () => {
   it('completes level 00 with gold', () => {
     const session = createSession({ level: zero, seed: 4 });
     expect(follow(session, zero.setup.deadlineMs)).toEqual(['connectCable', 'pressPowerButton']);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
-    expect(suggestion(session)).toBe('ended');
+    expect(suggestion(session)).toBe('none');
   });
 
   it('identifies the public network by address when connections are not renamed', () => {
@@ -93,7 +95,7 @@ describe("the coach's next step", () => {
         isRunningAsClusterMember(session.frame().world, id),
       );
     while (!isUp()) {
-      expect(getNextSolutionStep(session)).toMatchObject({ kind: 'wait', pending: { name: 'NODE2' } });
+      expect(findPendingOperation(session.frame().world)).toMatchObject({ name: 'NODE2' });
       session.advanceTo(ms(session.frame().world.now + 1000));
     }
   });
@@ -123,12 +125,12 @@ describe("the coach's next step", () => {
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   });
 
-  it('reports that the trainee has left the solution instead of telling them to wait', () => {
+  it('corrects the one setting that a step got wrong', () => {
     const session = createSession({ level: getBuiltInLevel('52-prepare-the-nodes'), seed: 4 });
-    follow(session, seconds(10), (command) =>
+    const submitted = follow(session, seconds(10), (command) =>
       command.type === 'createUser' ? { ...command, passwordNeverExpires: false } : command,
     );
-    expect(suggestion(session)).toBe('offPath');
+    expect(submitted[submitted.indexOf('createUser') + 1]).toBe('setUserProperties');
   });
 
   it('repeats a step that was completed with a value that differs from the plan', () => {

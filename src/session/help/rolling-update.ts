@@ -1,5 +1,6 @@
 import type { Command, CommandType, ComputerNode, World } from '#domain';
 import { listClusterNodes, rows } from '#domain/selectors';
+import type { Procedure } from '../repairs/procedure.ts';
 
 const UPDATE_COMMANDS: readonly CommandType[] = [
   'drainNode',
@@ -33,20 +34,20 @@ function listNextStep(world: World, planned: readonly string[]): readonly Comman
   return [{ type: next.cumulativeUpdate === 'pendingRestart' ? 'restartComputer' : 'installUpdate', node }];
 }
 
+export const isUpdateCommand = ({ type }: Command): boolean => UPDATE_COMMANDS.includes(type);
+
 /**
- * Replaces the open steps of a stage's rolling update with the one that the nodes need now. The trainee can
- * update them in any order, and the solution's order could then restart the only node that is serving users.
+ * Finishes a rolling update from the state that the nodes are in. The trainee can update them in any order, and
+ * the solution's order could then restart the only node that is serving users.
  */
-export function adaptRollingUpdate(
-  world: World,
-  stage: readonly Command[],
-  open: readonly Command[],
-): readonly Command[] {
-  const planned = stage.flatMap((command) => (command.type === 'installUpdate' ? command.node : []));
-  if (planned.length === 0) return open;
-  const first = stage.find(({ type }) => UPDATE_COMMANDS.includes(type));
-  return stage.flatMap((command) => {
-    if (command === first) return listNextStep(world, planned);
-    return open.includes(command) && !UPDATE_COMMANDS.includes(command.type) ? command : [];
-  });
+export function* finishRollingUpdate(world: World, planned: readonly string[]): Procedure {
+  let latest = world;
+  // A node needs each command once, unless a drain fails.
+  for (let count = 0; count < listClusterNodes(world).length * (UPDATE_COMMANDS.length + 1); count++) {
+    const [command] = listNextStep(latest, planned);
+    const next: World = command === undefined ? latest : yield command;
+    if (next === latest) break;
+    latest = next;
+  }
+  return latest;
 }

@@ -1,0 +1,2 @@
+// The page downloads the search only if the worker fails.
+export { getNextStep } from '#session';

@@ -1,0 +1,157 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { countAllAffectedUsers } from '#domain/selectors';
+import { serializeCanonical } from '#kernel';
+import { getCauseText, type LevelText } from '#levels';
+import {
+  findAnswerHints,
+  hasSeenAnswerHint,
+  type NextStep,
+  type ObjectiveView,
+  revealsRootCause,
+} from '#session';
+import type { Game } from '../../../game/game.ts';
+import { getHintRequests } from '../../../game/help/hint-requests.ts';
+import { getToolStore } from '../../../game/help/tools.ts';
+import { useStore } from '../../../platform/store/external-store.ts';
+import { CodeText } from '../../../shell/code-text.tsx';
+import { ActionButton } from '../../../shell/controls/button.tsx';
+import { GlossaryText } from '../../../shell/glossary/glossary-text.tsx';
+import { describeAction } from '../../coach/directions.ts';
+import { needsHiddenPanel } from '../../coach/hidden-panels.ts';
+import { describeTask } from '../../coach/task-text.ts';
+import { describeWait, findSkipOffer } from '../../coach/wait-text.ts';
+import { useAnswerPrompt } from './use-answer-prompt.tsx';
+
+interface NextActionProps {
+  readonly game: Game;
+  readonly view: ObjectiveView | null;
+  readonly text: LevelText | null;
+  readonly step: NextStep;
+}
+
+type Action = Extract<NextStep, { readonly kind: 'act' }>;
+
+/** The steps of one repair, or for one cause, belong together. Each other step is work of its own. */
+function getSubject({ command, purpose }: Action): string {
+  if (purpose.kind === 'solution') return purpose.cause ?? serializeCanonical(command);
+  return serializeCanonical(purpose.kind === 'prepare' ? purpose.next : purpose);
+}
+
+/** Lists what the answer hint of a case says about its root causes, including those that need only patience. */
+function listAnswers(world: World, text: LevelText): readonly string[] {
+  const roots = world.goal.incident?.causes.filter(
+    ({ role, occurredAt }) => role === 'root' && occurredAt !== null,
+  );
+  return (roots ?? []).flatMap(({ id, fixed }) => {
+    const { summary, fix } = getCauseText(text, id);
+    const isRecovering = fixed.length === 0 && countAllAffectedUsers(world) > 0;
+    return summary === null ? fix : [summary, ...(isRecovering ? fix : [])];
+  });
+}
+
+/** The third hint: one action or a wait and, in a case, the cause behind it. */
+export function NextAction({ game, view, text, step }: NextActionProps) {
+  const { t } = useTranslation('hints');
+  const { session, director } = game;
+  const { world } = session.frame();
+  const store = getHintRequests(game).subject;
+  const asked = useStore(store);
+  const subject = step.kind === 'act' ? getSubject(step) : null;
+  useEffect(() => {
+    if (asked === null) store.set(subject);
+  }, [store, asked, subject]);
+  const isAnswer = view !== null && view.id in findAnswerHints(session.level);
+  const isAsked =
+    asked === null || asked === subject || (step.kind === 'act' && step.purpose.kind === 'close');
+  const isWithheld = revealsRootCause(world, step) && !hasSeenAnswerHint(session.level, director.shown());
+  const cause =
+    step.kind === 'act' && step.purpose.kind === 'solution' && isAsked && !isWithheld && step.purpose.cause;
+  const causes = new Set([
+    ...(text && isAnswer ? listAnswers(world, text) : []),
+    ...(text && cause ? [getCauseText(text, cause).summary ?? ''] : []),
+  ]);
+  const render = () => {
+    if (step.kind === 'wait') return <Wait game={game} until={step.until} />;
+    if (step.kind !== 'act') return null;
+    if (isWithheld) return <WithheldAnswer game={game} />;
+    if (isAsked) return <Directions game={game} step={step} />;
+    return (
+      <ActionButton size="small" onPress={() => store.set(subject)}>
+        {t('nextAction')}
+      </ActionButton>
+    );
+  };
+  return (
+    <>
+      {causes.size > 0 && (
+        <span lang={text?.lang}>
+          <GlossaryText text={[...causes].join(' ')} />
+        </span>
+      )}
+      {render()}
+    </>
+  );
+}
+
+function Directions({ game, step }: { readonly game: Game; readonly step: Action }) {
+  const { t } = useTranslation('hints');
+  const { world } = game.session.frame();
+  const { how, values } = describeAction(world, step.command, getToolStore(game).get());
+  return (
+    <>
+      <span className="hint-action">
+        <b>{describeTask(world, step.command).goal}.</b>{' '}
+        {needsHiddenPanel(world, step.command) && `${t('showAll')} `}
+        <CodeText text={how} />
+      </span>
+      {values.length > 0 && (
+        <dl className="hint-values">
+          {values.map(({ label, value }) => (
+            <div key={`${label} ${value}`}>
+              <dt>{label}</dt>
+              <dd>{value}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </>
+  );
+}
+
+function Wait({ game, until }: { readonly game: Game; readonly until: number | null }) {
+  const { t } = useTranslation('hints');
+  const { goal } = describeWait(game.session.frame().world, until);
+  const offer = findSkipOffer(game, until);
+  return (
+    <>
+      <span className="hint-action">
+        <b>{goal}.</b> {offer === null && t('skip')}
+      </span>
+      {offer !== null && (
+        <ActionButton size="small" onPress={offer.perform}>
+          {offer.label}
+        </ActionButton>
+      )}
+    </>
+  );
+}
+
+/** The root cause is named only by the answer hint, which can cost points or be turned off. */
+function WithheldAnswer({ game }: { readonly game: Game }) {
+  const { t } = useTranslation(['hints', 'room']);
+  const { confirm, dialog } = useAnswerPrompt(game);
+  const [[objective, stage] = ['', 0]] = Object.entries(findAnswerHints(game.session.level));
+  return (
+    <>
+      <span>{t('withheld')}</span>
+      {game.can.answerHint && (
+        <ActionButton size="small" onPress={() => confirm(() => game.director.revealUpTo(objective, stage))}>
+          {t('room:objectives.answer.confirm')}
+        </ActionButton>
+      )}
+      {dialog}
+    </>
+  );
+}

@@ -1,0 +1,137 @@
+// Decides what the first two hints say (H5). In a case or a year, it reads only what the trainee can see (H6).
+import type { Command, ServiceId, World } from '#domain';
+import {
+  listClusterNodes,
+  listNeglectedServices,
+  listRedundancyWeaknesses,
+  listScoredServices,
+  type MissingPart,
+  nodeState,
+} from '#domain/selectors';
+import { getWorldAtLogStart } from '../initial-world.ts';
+import type { ObjectiveView } from '../objective-tracker.ts';
+import { listOpenRisks, type OpenRisk } from '../open-risks.ts';
+import { listFaultProblems, type Problem, previewRepair, toWeaknessProblem } from '../repairs/problems.ts';
+import { listHandoverWeaknesses } from '../scoring/handover.ts';
+import type { Session } from '../session-types.ts';
+import { hidesCauses } from './availability.ts';
+import { findEarlyTest } from './early-test.ts';
+import type { NextStep } from './follow-plan.ts';
+import { matchSteps } from './open-steps.ts';
+
+/** Something that is still open, as the trainee can see it. */
+export type Symptom =
+  | {
+      readonly kind: 'outage';
+      readonly service: string;
+      readonly users: number;
+      readonly isNeglected: boolean;
+    }
+  | { readonly kind: 'problem'; readonly problem: Problem }
+  | { readonly kind: 'risk'; readonly risk: OpenRisk }
+  | { readonly kind: 'missing'; readonly part: MissingPart };
+
+export interface Clues {
+  /** Whether the level's own first two hints are still true. */
+  readonly isAuthoredTrue: boolean;
+  /** The subjects of the first hint, the most urgent first. */
+  readonly symptoms: readonly Symptom[];
+  /** The command whose place the second hint names. If it is null, the place follows from the first symptom. */
+  readonly command: Command | null;
+}
+
+const toSymptom = (problem: Problem): Symptom => ({ kind: 'problem', problem });
+
+function findOutage(world: World): readonly Symptom[] {
+  const neglected = listNeglectedServices(world);
+  const [id] = neglected.length > 0 ? neglected : Object.keys(world.ledger.open);
+  const outage = world.ledger.open[id as ServiceId];
+  const service = listScoredServices(world).find((one) => one.id === id)?.name;
+  if (outage === undefined || service === undefined) return [];
+  return [{ kind: 'outage', service, users: outage.users, isNeglected: neglected.length > 0 }];
+}
+
+/** Lists the open risks. A node that is down explains the risks that follow from it (F5). */
+function listRiskSymptoms(session: Session, world: World): readonly Symptom[] {
+  const risks = listOpenRisks(session, world);
+  const down =
+    risks.length === 0 ? [] : listClusterNodes(world).filter(({ id }) => nodeState(world, id) === 'Down');
+  const named = risks.filter(({ kind }) => kind !== 'redundancy');
+  return [...down.map(({ name }) => ({ kind: 'node', name }) as const), ...named, ...risks].map((risk) => ({
+    kind: 'risk',
+    risk,
+  }));
+}
+
+/** Lists what an objective lacks. Missing redundancy is explained by the failures and weaknesses behind it. */
+export function listOpenSymptoms(world: World, { missing }: ObjectiveView): readonly Symptom[] {
+  const parts = missing.map((part): Symptom => ({ kind: 'missing', part }));
+  if (!missing.some(({ code }) => code === 'risk')) return parts;
+  const problems = [...listFaultProblems(world), ...listRedundancyWeaknesses(world).map(toWeaknessProblem)];
+  const others = parts.filter((_, index) => missing[index]?.code !== 'risk');
+  return problems.length === 0 ? parts : [...others, ...problems.map(toSymptom)];
+}
+
+/** Whether an objective only tests earlier work, so that the solution has no step for it. */
+const isTest = (session: Session, { id, need }: ObjectiveView): boolean =>
+  'fault' in need && !matchSteps(session).some(({ objective }) => objective === id);
+
+function getLabClues(session: Session, view: ObjectiveView | null, step: NextStep): Clues {
+  const { world } = session.frame();
+  const purpose = step.kind === 'act' ? step.purpose : step.kind === 'wait' ? step.next : undefined;
+  const command = step.kind === 'act' ? step.command : null;
+  const isOnCourse = purpose?.kind === 'solution' || purpose?.kind === 'close';
+  const isUntouched = (one: ObjectiveView) =>
+    !one.isUndone &&
+    findEarlyTest(world) === null &&
+    (one.progress.isAwaited || !isTest(session, one)) &&
+    !matchSteps(session).some(({ objective, given }) => objective === one.id && given !== undefined);
+  const isAuthoredTrue =
+    view !== null &&
+    (view.colleague?.state === 'flawed' ? command !== null : isOnCourse && isUntouched(view));
+  if (isAuthoredTrue) return { isAuthoredTrue, symptoms: [], command };
+  const unrepaired = step.kind === 'none' ? listFaultProblems(world).map(toSymptom) : [];
+  const open = view === null ? unrepaired : listOpenSymptoms(world, view);
+  const subject =
+    step.kind === 'act' && purpose?.kind === 'repair' ? [toSymptom(purpose.problem)] : open.slice(0, 1);
+  return { isAuthoredTrue, symptoms: [...findOutage(world), ...subject], command };
+}
+
+function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
+  const { world } = session.frame();
+  const outage = findOutage(world);
+  // What the trainee has broken is no secret.
+  const [own] = world.year === undefined ? listHandoverWeaknesses(session).map(toWeaknessProblem) : [];
+  if (own !== undefined) {
+    const [command = null] = previewRepair(world, own, getWorldAtLogStart(session));
+    return { isAuthoredTrue: false, symptoms: [...outage, toSymptom(own)], command };
+  }
+  const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...listRiskSymptoms(session, world)];
+  const isPartlyDone = view?.need.kind === 'redundancyRestored' && view.progress.done > 0;
+  const isOverdue = view?.progress.isAwaited === true && listNeglectedServices(world).length > 0;
+  return {
+    isAuthoredTrue: view !== null && !view.isUndone && !isPartlyDone && !isOverdue,
+    symptoms: [...outage, ...open.slice(0, 1)],
+    command: null,
+  };
+}
+
+/**
+ * Returns the subjects of the first two hints, or null if they depend on a step that Help has not found yet.
+ * `view` is null if no objective is open.
+ */
+export function getClues(session: Session, view: ObjectiveView | null, step: NextStep | null): Clues | null {
+  if (hidesCauses(session)) return getVisibleClues(session, view);
+  return step === null ? null : getLabClues(session, view, step);
+}
+
+/** Whether a step would tell the trainee the root cause of a case. */
+export function revealsRootCause({ goal }: World, step: NextStep): boolean {
+  const roots =
+    goal.incident?.causes.filter(({ role, occurredAt }) => role === 'root' && occurredAt !== null) ?? [];
+  if (step.kind !== 'act' || step.purpose.kind === 'close') return false;
+  const { purpose } = step;
+  return purpose.kind === 'solution'
+    ? roots.some(({ id }) => id === purpose.cause)
+    : roots.some(({ fixed, fixedAt }) => fixed.length > 0 && fixedAt === null);
+}

@@ -1,0 +1,16 @@
+import type { World } from '#domain';
+import { eventsSinceRunStart, faultIdStartedBy } from '#domain/selectors';
+
+export const findMetTime = ({ goal }: World, objective: string): number | null =>
+  goal.objectives.find(({ id }) => id === objective)?.metAt ?? null;
+
+/** Returns the time of a fault or a colleague's action. Without an ID, the subject has existed from the start. */
+export const findOccurrenceTime = ({ events }: World, id: string | undefined): number | null =>
+  id === undefined ? 0 : (events.findLast((event) => faultIdStartedBy(event) === id)?.at ?? null);
+
+/** Lists the faults and colleagues' actions that have occurred in the run. */
+export const listOccurrences = ({ events }: World): readonly string[] =>
+  eventsSinceRunStart(events).flatMap((event) => faultIdStartedBy(event) ?? []);
+
+export const listMetObjectives = ({ goal }: World): readonly string[] =>
+  goal.objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : id));

@@ -1,0 +1,158 @@
+// Works out which steps of the reference solution a run still needs.
+import type { Command, World } from '#domain';
+import { findCableAtPort, findDelegation, listUnfixedCauses } from '#domain/selectors';
+import { resolvePlaceholders } from '../script-placeholders.ts';
+import type { Session } from '../session-types.ts';
+import { findMetTime, findOccurrenceTime } from './milestones.ts';
+import { isUpdateCommand } from './rolling-update.ts';
+import { hasSameValues, haveSameObject, isSameAction } from './same-action.ts';
+import { type SolutionStep, traceSolution } from './solution-trace.ts';
+import { hasResult } from './step-completion.ts';
+
+/** A solution step in one run. */
+export interface RunStep extends SolutionStep {
+  /** The trainee's command for this step, if they have issued one. */
+  readonly given?: Command | undefined;
+  /** Set if a cable must use the solution's own ports, although others usually serve as well. */
+  readonly isStrict?: true;
+}
+
+export const resolveStep = (world: World, { command, fault }: SolutionStep): Command =>
+  resolvePlaceholders(world, command, fault);
+
+/** Returns the time since which a step has been possible, or null if it still waits for an objective or a fault. */
+export function findDueTime(world: World, { untilObjective, untilFault, fault, cause }: SolutionStep) {
+  const faults = [untilFault && `fault:${untilFault}`, fault, cause?.fault].filter((id) => id !== undefined);
+  const times = [
+    untilObjective === null ? 0 : findMetTime(world, untilObjective),
+    ...faults.map((id) => findOccurrenceTime(world, id)),
+  ];
+  return times.every((time) => time !== null) ? Math.max(...times) : null;
+}
+
+/** Lists the trainee's commands. A request to a colleague stands for the colleague's commands. */
+function listCommands(session: Session): { readonly at: number; readonly command: Command }[] {
+  const { world } = session.frame();
+  return session.deeds().flatMap(({ at, command }) => {
+    const script = command.type === 'askColleague' ? findDelegation(world, command.objective)?.script : null;
+    return script?.steps.map((step) => ({ at, command: step.command as Command })) ?? { at, command };
+  });
+}
+
+/** Pairs each step with the first of the trainee's commands that can be meant as that step. */
+export function matchSteps(session: Session): readonly RunStep[] {
+  const { world } = session.frame();
+  const unused = listCommands(session);
+  const isCase = world.goal.incident !== undefined;
+  let since = 0;
+  return traceSolution(session.level, session.seed).map((step) => {
+    // A lab's steps follow one another. In a case, each cause can be fixed as soon as it has occurred.
+    const due = findDueTime(world, isCase ? { ...step, untilObjective: null } : step) ?? Infinity;
+    since = isCase ? due : Math.max(since, due);
+    const command = resolveStep(world, step);
+    const index = unused.findIndex((deed) => deed.at >= since && isSameAction(command, deed.command));
+    return index < 0 ? step : { ...step, given: unused.splice(index, 1)[0]?.command };
+  });
+}
+
+/** Whether the world shows a step's result. `steps` is the whole solution. */
+export function isStepDone(world: World, step: RunStep, steps: readonly RunStep[]): boolean {
+  const command = resolveStep(world, step);
+  if (step.isStrict && command.type === 'connectCable') {
+    const cable = findCableAtPort(world, command.from);
+    return cable !== undefined && cable === findCableAtPort(world, command.to);
+  }
+  const before = steps.slice(0, steps.indexOf(step) + 1).map((one) => resolveStep(world, one));
+  return step.expects !== undefined && hasResult(world, command, before) === step.expects;
+}
+
+/** Returns the names that the trainee has given to the groups, resources and accounts of the solution. */
+export function listOwnNames(steps: readonly RunStep[]): ReadonlyMap<string, string> {
+  const fields = { createGroup: 'group', createResource: 'resource', createUser: 'name' } as const;
+  return new Map(
+    steps.flatMap(({ command, given }) => {
+      const field: string | undefined = Reflect.get(fields, command.type);
+      return given && field ? [[Reflect.get(command, field), Reflect.get(given, field)] as const] : [];
+    }),
+  );
+}
+
+/** A lab has left behind the steps before the latest objective that its solution waits for. */
+function findStageStart(world: World, steps: readonly RunStep[]): number {
+  const latest = steps.findLast(
+    ({ untilObjective: id }) => id !== null && findMetTime(world, id) !== null,
+  )?.untilObjective;
+  const isCase = world.goal.incident !== undefined;
+  return isCase || latest === undefined ? 0 : steps.findIndex((one) => one.untilObjective === latest);
+}
+
+/** Lists the steps that the trainee has neither done nor made unnecessary. */
+function listOpenSteps(world: World, due: readonly RunStep[], all: readonly RunStep[]): readonly RunStep[] {
+  const unfixed = listUnfixedCauses(world).map(({ id }) => id);
+  const isSettled = ({ cause }: RunStep) =>
+    cause !== undefined && cause.fixed.length > 0 && !unfixed.includes(cause.id);
+  const hasOwnFix = (step: RunStep) => !all.some(({ cause, given }) => cause?.id === step.cause?.id && given);
+  const isDone = (step: RunStep): boolean =>
+    step.expects === undefined ? step.given !== undefined : isStepDone(world, step, all);
+  // A solution can turn something off and on again, so a later step on the same object replaces an earlier one.
+  const isReplaced = (step: RunStep, later: readonly RunStep[]): boolean => {
+    const isOnObject = (one: RunStep) => haveSameObject(resolveStep(world, one), resolveStep(world, step));
+    const firstOpen = later.findIndex((one) => !isOnObject(one) && !isDone(one));
+    const reached = later.slice(0, firstOpen < 0 ? undefined : firstOpen);
+    return (
+      later.some((one) => step.given && one.given && isOnObject(one)) ||
+      reached.some((one, at) => isOnObject(one) && reached.slice(0, at).some((other) => !isOnObject(other)))
+    );
+  };
+  return due.filter((step, index) => {
+    if (isUpdateCommand(step.command) && step.command.type !== 'restartComputer') return true;
+    if (isSettled(step) && (step.given !== undefined || hasOwnFix(step))) return false;
+    return step.expects === undefined ? step.given === undefined : !isReplaced(step, due.slice(index + 1));
+  });
+}
+
+/** A lab's steps are due up to the first that waits for something. In a case, each cause has its own order. */
+function listDueSteps(world: World, stage: readonly RunStep[]): readonly RunStep[] {
+  const waiting = stage.filter((step) => findDueTime(world, step) === null);
+  const isHeldUp = (step: RunStep) =>
+    waiting.some((one) => stage.indexOf(one) <= stage.indexOf(step) && holdsUp(one, step));
+  return stage.filter((step) => !isHeldUp(step));
+}
+
+/** Whether a step must come before a later one. A step for one cause does not hold up those for another. */
+export const holdsUp = ({ cause }: SolutionStep, later: SolutionStep): boolean =>
+  cause === undefined || cause.id === later.cause?.id;
+
+/**
+ * Lists the ways to go on with the solution, the likeliest first:
+ *
+ * 1. Trust that the trainee's commands did what the solution's do.
+ * 2. Also make up for earlier stages, and repeat the commands that had other values.
+ * 3. Repeat everything from the first doubtful step.
+ * 4. Repeat the whole stage.
+ */
+export function listRoutes(world: World, steps: readonly RunStep[]): readonly (readonly RunStep[])[] {
+  const stage = steps.slice(findStageStart(world, steps));
+  const due = [...steps.filter((step) => !stage.includes(step)), ...listDueSteps(world, stage)];
+  const isDone = (step: RunStep) => due.includes(step) && isStepDone(world, step, steps);
+  const hasOtherValues = (step: RunStep) => !hasSameValues(resolveStep(world, step), step.given);
+  const open = listOpenSteps(world, due, steps);
+  const isOpen = (step: RunStep) => !due.includes(step) || open.includes(step);
+  const corrected = steps.flatMap((step): readonly RunStep[] => {
+    if (step.given === undefined || !hasOtherValues(step)) return isOpen(step) ? [step] : [];
+    return [step.command.type === 'connectCable' ? { ...step, isStrict: true } : step];
+  });
+  const routes = [
+    dropWhile(stage.filter(isOpen), isDone),
+    dropWhile(corrected, isDone),
+    dropWhile(stage, (step) => (step.expects === undefined ? !hasOtherValues(step) : isDone(step))),
+    dropWhile(stage, isDone),
+  ];
+  const toKey = (route: readonly RunStep[]) => route.map((step) => steps.indexOf(step)).join();
+  return [...new Map(routes.map((route) => [toKey(route), route])).values()];
+}
+
+function dropWhile<T>(list: readonly T[], matches: (item: T) => boolean): readonly T[] {
+  const index = list.findIndex((item) => !matches(item));
+  return index < 0 ? [] : list.slice(index);
+}

@@ -1,0 +1,140 @@
+// Repairs what an objective or the level's plan lacks. Building something new is left to the solution.
+import type { Command, PortId, World } from '#domain';
+import {
+  findCableAtPort,
+  findGroupByName,
+  findNameResource,
+  isWindowsRunning,
+  listClusterNodes,
+  listGroupResources,
+  type MissingPart,
+  type MissingPartCode,
+  rows,
+} from '#domain/selectors';
+import { listInlets, plugInto, restoreCabling } from './cable-repairs.ts';
+import { backUp, deleteRecoveryGroup } from './data-repairs.ts';
+import { configure, listConnections } from './network-repairs.ts';
+import { getOwnerName, issue, type Procedure, whileOffline } from './procedure.ts';
+import { enableAccount } from './security-repairs.ts';
+
+/** Returns one of the values that describe the deviation. */
+type Read = (key: string) => string;
+type Repair = (world: World, read: Read, start: World) => Procedure;
+
+const setAddress: Repair = (world, read) => {
+  const nic = listConnections(world, read('node')).find(({ address }) => address === read('address'));
+  const settings = { mask: read('mask'), gateway: read('gateway'), dns: read('dns') ? [read('dns')] : [] };
+  return nic === undefined ? issue(world) : issue(world, configure(world, nic, settings));
+};
+
+const setVirtualAddress: Repair = (world, read) => {
+  const resource = findNameResource(world, read('name'))
+    ?.dependsOn.map((id) => world.entities.resource[id])
+    .find((one) => one?.resourceType === 'IP Address')?.name;
+  if (resource === undefined) return issue(world);
+  const parameters = { address: read('address'), mask: read('mask') };
+  return whileOffline(world, resource, { type: 'setResourceProperties', resource, parameters });
+};
+
+const changeGroup: Repair = (world, read) => {
+  const resource =
+    rows(world, 'resource').find((one) => one.resourceType === read('resourceType'))?.name ?? '';
+  return whileOffline(world, resource, { type: 'changeResourceGroup', resource, group: read('group') });
+};
+
+const changeLetter: Repair = (world, read) => {
+  const node = rows(world, 'node').find(({ id }) => isWindowsRunning(world, id))?.name ?? '';
+  return issue(world, {
+    type: 'changeDriveLetter',
+    node,
+    disk: Number(read('disk')),
+    letter: read('letter'),
+  });
+};
+
+/** Moves the cord that shares a source with another one. */
+const separateCords: Repair = (world, read) => {
+  const sources = rows(world, 'device').flatMap(({ name }) => (name === read('source') ? [] : name));
+  const [from] = listInlets(world, read('device')).toReversed();
+  return from === undefined ? issue(world) : plugInto(world, from, sources);
+};
+
+const addCord: Repair = (world, read) => {
+  const from = listInlets(world, read('device')).find((port) => findCableAtPort(world, port) === undefined);
+  return from === undefined ? issue(world) : plugInto(world, from, [read('source')]);
+};
+
+/** A test needs a move, so a group that is already on the right node goes to another one first. */
+const moveAndReturn: Repair = (world, read) => {
+  const group = read('group');
+  const to = getOwnerName(world, findGroupByName(world, group)?.id ?? 'grp:');
+  return issue(world, { type: 'moveGroup', group, to: '' }, { type: 'moveGroup', group, to });
+};
+
+const setOwners: Repair = (world, read) => {
+  const group = findGroupByName(world, read('group'));
+  const possibleOwners = read('nodes').split(', ');
+  const resources = group === undefined ? [] : listGroupResources(world, group);
+  const isRestricted = ({ possibleOwners: { length } }: (typeof resources)[number]) =>
+    length < listClusterNodes(world).length;
+  return issue(
+    world,
+    ...(resources.some(isRestricted) ? resources.filter(isRestricted) : resources.slice(0, 1)).map(
+      ({ name }): Command => ({ type: 'setResourceProperties', resource: name, possibleOwners }),
+    ),
+  );
+};
+
+const settingFields: Readonly<Record<string, string>> = {
+  SameSubnetThreshold: 'sameSubnetThreshold',
+  QuarantineThreshold: 'quarantineThreshold',
+  QuarantineDuration: 'quarantineDurationSeconds',
+};
+
+const restoreCable: Repair = (world, read, start) => restoreCabling(world, start, [read('from') as PortId]);
+const backUpServer: Repair = (world, read) => issue(world, backUp(world, read('evs')));
+const allowLogon: Repair = (world, read, start) => enableAccount(world, read('account'), start);
+
+const repairs: { readonly [Code in MissingPartCode]?: Repair } = {
+  planMask: setAddress,
+  planGateway: setAddress,
+  planNoGateway: setAddress,
+  planDns: setAddress,
+  planNoDns: setAddress,
+  planAddress: setVirtualAddress,
+  planGroup: changeGroup,
+  planLetter: changeLetter,
+  planOwners: setOwners,
+  planOwner: (world, read) =>
+    issue(world, {
+      type: 'setResourceProperties',
+      resource: read('resource'),
+      possibleOwners: listClusterNodes(world).map(({ name }) => name),
+    }),
+  planCable: (world, read) => plugInto(world, read('from') as PortId, [read('part')]),
+  planCableChoice: restoreCable,
+  planReservedSource: restoreCable,
+  planCord: (world, read) => plugInto(world, read('from') as PortId, read('sources').split(', ')),
+  planCordsShared: separateCords,
+  notSupplied: addCord,
+  planSetting: (world, read) =>
+    issue(world, {
+      type: 'setMembershipSettings',
+      [settingFields[read('setting')] ?? '']: Number(read('wanted')),
+    }),
+  passwordExpires: allowLogon,
+  mustChangePassword: allowLogon,
+  backupMissing: backUpServer,
+  backupStale: backUpServer,
+  recoveryGroupRemains: (world, read, start) => deleteRecoveryGroup(world, read('evs'), start),
+  groupOwner: (world, read) =>
+    issue(world, { type: 'moveGroup', group: read('group'), to: read('nodes').split(', ', 1).join() }),
+  groupNotMoved: moveAndReturn,
+};
+
+export const hasRepair = ({ code }: MissingPart): boolean => code in repairs;
+
+export function repairDeviation(world: World, part: MissingPart | undefined, start: World): Procedure {
+  const repair = part && repairs[part.code];
+  return repair === undefined ? issue(world) : repair(world, (key) => String(part?.params[key] ?? ''), start);
+}
