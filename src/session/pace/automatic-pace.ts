@@ -1,4 +1,4 @@
-import type { World } from '#domain';
+import { findMaintenanceWindow, isTraineeCause, type World } from '#domain';
 import {
   getConditionProgress,
   isObjectiveUnlocked,
@@ -45,6 +45,12 @@ export const isAutomaticRecovery = ({ ledger }: World): boolean =>
 /** A shift's incidents arrive while the trainee is busy with its routine task. */
 const isOnShift = ({ goal, now }: World): boolean => isShift(goal) && now < goal.deadlineMs;
 
+/** Whether only the trainee's own work affects users, inside a year's maintenance window. */
+const isPlannedOutage = ({ year, now, ledger }: World): boolean =>
+  year !== undefined &&
+  findMaintenanceWindow(now).from <= now &&
+  Object.values(ledger.open).every(({ cause }) => isTraineeCause(cause));
+
 const isOnBattery = (world: World): boolean =>
   rows(world, 'device').some(({ battery }) => battery?.state === 'onBattery');
 
@@ -57,6 +63,7 @@ export function getAutomaticSpeed(world: World, isScriptWaiting = false): Automa
   const work = listWork(world);
   const own = work.filter(({ isOwn }) => isOwn);
   if (hasOutage(world)) {
+    if (own.length > 0 && isPlannedOutage(world)) return 10;
     const isRecovering = listNeglectedServices(world).length < Object.keys(world.ledger.open).length;
     return own.length > 0 || isScriptWaiting || isRecovering || world.goal.closesBy !== null ? 1 : 0;
   }

@@ -1,7 +1,8 @@
 import { type Cause, type DomainEvent, isBackgroundEvent, isTraineeCause, type World } from '#domain';
 import { listNeglectedServices, listWork } from '#domain/selectors';
-import { minutes, serializeCanonical } from '#kernel';
+import { minutes } from '#kernel';
 import { isFailureEvent } from '../failures.ts';
+import { findFirstOccurrence, isSameCause } from '../repeated-events.ts';
 import type { Frame } from '../session-types.ts';
 import {
   getTimeLimit,
@@ -39,7 +40,7 @@ export interface Skip {
 
 /** The stages of a failover or restart. They are part of the wait for that work. */
 const STAGES =
-  /^(computer|service|node|quorum|link|interface|network|group|resource|users|mail|risk|fault)\./;
+  /^(computer|service|node|regroup|quorum|link|interface|network|group|resource|exchange|users|mail|risk|fault)\./;
 /** A year's review and a proposal interrupt any skip. */
 const QUESTIONS = /^(year\.(reviewOpened|proposed)|shift\.proposed)$/;
 /** News that gives the trainee something to do, unless they are waiting for something else. */
@@ -57,12 +58,16 @@ function isExpected({ plan: { destination }, start, stops }: Skip, { type, cause
   // A power or site failure has many consequences, and only a further outage needs a decision.
   if (destination.kind === 'outsideFailure') return type !== 'users.lost';
   if (!STAGES.test(type)) return false;
+  // Failures that coincide share one regroup, so its stages can have the cause of either.
+  if (destination.kind === 'recovery' && type !== 'users.lost') return true;
   // A colleague's steps need no response, and their report is a message.
   if (destination.kind === 'work' && destination.work.kind === 'colleague' && isTraineeCause(cause))
     return true;
   const known: readonly Cause[] = [
     ...(destination.kind === 'work' ? [destination.work.cause] : []),
-    ...(isWait(destination) ? Object.values(start.ledger.open).map((outage) => outage.cause) : []),
+    ...(isWait(destination) || isAutomaticRecovery(start)
+      ? Object.values(start.ledger.open).map((outage) => outage.cause)
+      : []),
     // A fault that the trainee knows can repeat its symptoms while they wait for its repair.
     ...(destination.kind === 'work' && type !== 'users.lost'
       ? (stops.listAlerts?.(start) ?? [])
@@ -71,9 +76,6 @@ function isExpected({ plan: { destination }, start, stops }: Skip, { type, cause
   ];
   return known.some((one) => isSameCause(one, cause));
 }
-
-const isSameCause = (a: Cause, b: Cause): boolean =>
-  a === b || serializeCanonical(a) === serializeCanonical(b);
 
 const listNewAlertTimes = (skip: Skip, world: World): readonly number[] =>
   (skip.stops.listAlerts?.(world) ?? []).flatMap(({ at, event }) =>
@@ -86,7 +88,10 @@ function needsDecision(skip: Skip, before: World, { world, events }: Frame): boo
     return true;
   const nextAlertAt = Math.min(...listNewAlertTimes(skip, world));
   if (nextAlertAt <= world.now) return true;
-  const failures = events.filter((event) => isFailureEvent(event) && !isExpected(skip, event));
+  const isNew = (event: DomainEvent) => findFirstOccurrence(world.events, event).at > skip.start.now;
+  const failures = events.filter(
+    (event) => isFailureEvent(event) && !isExpected(skip, event) && isNew(event),
+  );
   if (failures.some(({ type }) => type === 'users.lost')) return true;
   // The pager of a year reports everything that matters, but not the same failed backup every night.
   const isLeftToPager = world.year !== undefined || nextAlertAt <= world.now + ALERT_DELAY_MS;

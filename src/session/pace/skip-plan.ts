@@ -13,11 +13,11 @@ import {
   isWrappingUp,
   listNeglectedServices,
   listWork,
-  SHORT_WAIT_MS,
   type Work,
   type WorkKind,
 } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
+import { isSameCause } from '../repeated-events.ts';
 import {
   getTimeLimit,
   hasOutage,
@@ -30,13 +30,11 @@ import {
 export interface Visibility {
   /** Timers, causes and the automatic disk check. */
   readonly internals: boolean;
-  /** The states of nodes and groups. */
-  readonly clusterStates: boolean;
   /** The rebuilds of a storage array. */
   readonly arrays: boolean;
 }
 
-export const fullVisibility: Visibility = { internals: true, clusterStates: true, arrays: true };
+export const fullVisibility: Visibility = { internals: true, arrays: true };
 
 export type SkipDestination =
   | { readonly kind: 'work'; readonly work: Work }
@@ -67,7 +65,8 @@ const OUTAGE_SPANS_MS = [minutes(30), hours(4), hours(24)];
 const TIME_LAPSE_SPANS_MS = [hours(1), hours(24), hours(7 * 24)];
 
 const always = () => true;
-const showsClusterWork = ({ isOwn }: Work, { clusterStates }: Visibility) => isOwn || clusterStates;
+/** In a case, the trainee must judge whether the cluster is recovering. */
+const showsClusterWork = ({ isOwn }: Work, { internals }: Visibility) => isOwn || internals;
 
 const isVisible: Readonly<Record<WorkKind, (work: Work, visibility: Visibility) => boolean>> = {
   job: ({ job }, { internals }) => internals || job?.jobKind !== 'checkVolume',
@@ -87,12 +86,20 @@ const isVisible: Readonly<Record<WorkKind, (work: Work, visibility: Visibility) 
   settling: ({ isOwn }, { internals }) => isOwn && internals,
 };
 
+const NODE_WORK: readonly WorkKind[] = ['shutdown', 'restart', 'startup', 'join'];
+
 /** Returns the work that the trainee is waiting for: the first to end, or else the cluster's own timers. */
 function findAwaitedWork(world: World, visibility: Visibility): Work | undefined {
   const work = listWork(world)
     .filter((one) => isVisible[one.kind](one, visibility))
     .toSorted((a, b) => a.endsAt - b.endsAt);
-  return work.find(({ kind }) => kind !== 'settling') ?? work[0];
+  const first = work.find(({ kind }) => kind !== 'settling') ?? work[0];
+  // The groups that a node takes along are a stage of its own work.
+  const isStage = first?.kind === 'online' || first?.kind === 'offline';
+  return (
+    work.find(({ kind, cause }) => isStage && NODE_WORK.includes(kind) && isSameCause(cause, first.cause)) ??
+    first
+  );
 }
 
 /** A sandbox has nothing to lose. */
@@ -108,9 +115,10 @@ function listYearCosts(world: World, { kind }: SkipDestination, endsAt: number):
     one !== undefined && world.now < one.dueAt && one.dueAt <= endsAt;
   // The reminder in a change's last window is an alert, so a skip to the next one cannot pass that deadline.
   const change = kind === 'alert' && isChangeReminderAhead(world) ? undefined : findOpenChange(world);
+  const hasWork = findOpenChange(world) !== undefined || listRepairTickets(world).length > 0;
   return [
     ...([...listRepairTickets(world), change].some(isPassed) ? ['deadline' as const] : []),
-    ...(window.from <= world.now && window.to <= endsAt ? ['window' as const] : []),
+    ...(hasWork && window.from <= world.now && window.to <= endsAt ? ['window' as const] : []),
   ];
 }
 
@@ -187,7 +195,7 @@ function listQuietSkips(world: World): readonly SkipPlan[] {
 /** Says where the skip control would go now, and what that can cost. */
 export function planSkip(world: World, visibility: Visibility): SkipPlan {
   if (visibility.internals && isAutomaticRecovery(world))
-    return toPlan(world, { kind: 'recovery' }, world.now, SHORT_WAIT_MS);
+    return toPlan(world, { kind: 'recovery' }, world.now, LONGEST_SKIP_MS);
   const work = findAwaitedWork(world, visibility);
   if (work === undefined) return listQuietSkips(world)[0] ?? planSpan(world, SHORT_SKIP_MS);
   return toPlan(world, { kind: 'work', work }, work.endsAt, LONGEST_SKIP_MS);

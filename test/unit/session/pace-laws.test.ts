@@ -1,13 +1,22 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findMaintenanceWindow } from '#domain';
 import { nodeState, rows } from '#domain/selectors';
-import { initI18n, loadTranslations } from '#i18n';
+import { initI18n, loadTranslations, translate } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
-import { createSession, playYear, START_REAL_TIME, scriptedOperator } from '#session';
+import {
+  createSession,
+  isAutomaticRecovery,
+  playYear,
+  type Session,
+  START_REAL_TIME,
+  scriptedOperator,
+} from '#session';
+import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { describeSkip } from '../../../src/app/play/room/clock/skip-text.ts';
+import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { type PacedRun, startPacedRun } from '../../support/paced-run.ts';
-import { startYear } from '../../support/years.ts';
+import { quietRules, startYear } from '../../support/years.ts';
 
 beforeAll(async () => {
   await initI18n('en');
@@ -153,4 +162,85 @@ describe('the cost of a skip (T5)', () => {
     playYear(session, scriptedOperator, reminder.at);
     expect(run.pacer.planSkip().costs).toEqual(['deadline', 'window']);
   });
+});
+
+function startQuietQuarter(): Session {
+  const session = startYear(1, quietRules);
+  session.submit({ type: 'startQuarter' });
+  return session;
+}
+
+describe('what a skip has already reported (T6)', () => {
+  const firewall = { fault: 'firewall', target: { kind: 'cluster' } } as const;
+
+  function blockNode(session: Session): PacedRun {
+    const run = startPacedRun(session);
+    session.submit({ type: 'injectFault', ...firewall }, 'instructor');
+    session.submit({ type: 'restartComputer', node: 'NODE2' });
+    run.skip();
+    return run;
+  }
+
+  it.each([
+    ['a lab', () => createSession({ level: getBuiltInLevel('02-two-of-everything'), seed: 1 })],
+    ['a year', startQuietQuarter],
+  ])('does not stop it again in %s, and is one message with a count', (_, create) => {
+    const run = blockNode(create());
+    run.skip();
+    expect(run.world().now).toBeGreaterThan(minutes(60));
+    const alerts = listPagerMessages(run.world(), translate).filter(
+      ({ event }) => event.type === 'node.couldNotJoinOrForm',
+    );
+    expect(alerts.map(({ repeats }) => (repeats?.count ?? 0) > 40)).toEqual([true]);
+  });
+
+  it('keeps the clock running for the retry that follows a repair in a sandbox', () => {
+    const run = blockNode(createTemplateSession('active-passive'));
+    run.session.advanceTo(minutes(20));
+    run.session.submit({ type: 'healFault', ...firewall }, 'instructor');
+    expect([run.pacer.pace(), label(run)]).toEqual([1, 'Skip until NODE2 rejoins']);
+  });
+
+  it('takes one press until two failovers have ended', () => {
+    const run = startPacedRun(createTemplateSession('eight-nodes'));
+    run.session.submit({ type: 'holdPowerButton', device: 'NODE3' });
+    run.session.submit(
+      { type: 'injectFault', fault: 'hang', target: { kind: 'node', node: 'NODE5' } },
+      'instructor',
+    );
+    run.skip();
+    expect(isAutomaticRecovery(run.world())).toBe(false);
+  });
+
+  it('has a label that names no resource, and does not say that a case will recover', () => {
+    const run = start('30-slow-to-come-back', 7);
+    const labels = new Set<string>();
+    while (run.world().now < minutes(10)) {
+      labels.add(label(run));
+      run.session.advanceTo(ms(run.world().now + 1000));
+    }
+    expect([...labels]).toEqual(['Skip to the next alert', 'Skip up to 5 minutes']);
+  });
+
+  it('drops a fixed risk from the alert', () => {
+    const { world } = start('06-somebody-elses-cluster');
+    const read = (openRisks?: readonly string[]) =>
+      listPagerMessages({ ...world(), ...(openRisks && { openRisks }) }, translate).find(
+        ({ event }) => event.type === 'risk.began',
+      )?.body;
+    expect([read(), read(['node'])]).toEqual([
+      expect.stringMatching(/power/),
+      expect.stringMatching(/Reason: [^,]*node[^,]*$/),
+    ]);
+  });
+});
+
+it("speeds up a planned move in a year's maintenance window, and leaves the window unasked if no work is open", () => {
+  const run = startPacedRun(startQuietQuarter());
+  run.session.advanceTo(ms(findMaintenanceWindow(run.world().now + hours(12)).from));
+  expect(run.pacer.planSkip().costs).toEqual([]);
+  run.pacer.resume();
+  run.session.submit({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+  run.session.advanceTo(ms(run.world().now + 10_000));
+  expect([Object.keys(run.world().ledger.open), run.pacer.pace()]).toEqual([['evs:EVS1'], 10]);
 });

@@ -8,12 +8,13 @@ import type { ColleagueMistakeRef } from '#levels';
 import { asksForStatus, callerOf, isReminder, listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { type Character, findSender } from './characters.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
+import { mergeRepeats, type RepeatableMessage } from './merge-repeats.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
 import { listProductionEvents } from './production-events.ts';
 import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
-export interface PagerMessage {
+export interface PagerMessage extends Pick<RepeatableMessage, 'repeats'> {
   /** Stable for as long as the message is shown. */
   readonly id: string;
   readonly at: SimTime;
@@ -49,6 +50,8 @@ export interface PagerOptions {
 /** The part of the world that the pager reads: events, the current time, jobs and status updates. */
 export type PagerWorldState = Pick<World, 'events' | 'now' | 'year' | 'generation'> & {
   readonly cluster?: World['cluster'];
+  /** The risks that are open now. A risk alert then omits those that have been removed. */
+  readonly openRisks?: readonly string[];
   readonly entities: Pick<World['entities'], 'job'>;
   readonly goal?: Pick<World['goal'], 'incident'>;
 };
@@ -89,13 +92,15 @@ export function createPagerMessageSelector(
   let shown: readonly PagerMessage[] = [];
   const toMessage = (alert: Alert, world: PagerWorldState): PagerMessage | null => {
     const id = alert.turn === '' ? String(alert.event.id) : `${alert.event.id}.${alert.turn}`;
-    const cached = cache.get(id);
+    const narrowed = withOpenRisks(alert.event, world);
+    const key = narrowed.type === 'risk.began' ? `${id} ${narrowed.data.reasons}` : id;
+    const cached = cache.get(key);
     // Event IDs are reused between runs, so compare the event objects.
     if (cached?.event === alert.event) return cached.message;
     const card =
       alert.turn === 'ticket'
         ? createTicketCard(alert.event, options.tickets ?? {})
-        : createCard(alert, alert.turn, world, translateFor(world, translate));
+        : createCard({ ...alert, event: narrowed }, alert.turn, world, translateFor(world, translate));
     const { type } = alert.event;
     const kind = {
       isTicket: alert.turn === 'ticket',
@@ -114,7 +119,7 @@ export function createPagerMessageSelector(
       ...kind,
       ...recipientOf(alert),
     };
-    cache.set(id, { event, message });
+    cache.set(key, { event, message });
     return message;
   };
   return (world) => {
@@ -123,10 +128,17 @@ export function createPagerMessageSelector(
       .filter((message) => message !== null)
       .toSorted((a, b) => a.at - b.at || orderOf(a) - orderOf(b))
       .filter((message, index, all) => !isDuplicate(message, all[index - 1]));
-    const isSame = found.length === shown.length && found.every((message, at) => message === shown[at]);
-    if (!isSame) shown = found;
+    const merged = mergeRepeats(found, world.events, shown);
+    const isSame = merged.length === shown.length && merged.every((message, at) => message === shown[at]);
+    if (!isSame) shown = merged;
     return shown;
   };
+}
+
+function withOpenRisks(event: DomainEvent, { openRisks = [] }: PagerWorldState): DomainEvent {
+  if (event.type !== 'risk.began') return event;
+  const reasons = event.data.reasons.split(',').filter((one) => openRisks.includes(one));
+  return reasons.length === 0 ? event : { ...event, data: { reasons: reasons.join() } };
 }
 
 /** Whether two messages have the same time and text, as when several nodes report one failure. */

@@ -148,6 +148,14 @@ const Message = memo(function Message({ game, message, isOutdated, startsAtMs }:
         <span className="u-hidden">{t(`pager.kind.${message.tone}`)}: </span>
         <span lang={lang}>{message.body}</span>
       </p>
+      {message.repeats !== undefined && (
+        <p className="pager-time">
+          {t('pager.repeated', {
+            count: message.repeats.count,
+            time: formatTime(startsAtMs + message.repeats.lastAt),
+          })}
+        </p>
+      )}
       {message.replyTo !== undefined && (
         <PagerReply
           session={game.session}

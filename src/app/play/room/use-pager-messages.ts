@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
+import { toDisplayedRisks } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { createPagerMessageSelector, type PagerMessage } from '../../game/pager/pager-messages.ts';
@@ -16,6 +17,7 @@ export function usePagerMessages(world: World, level: CompiledLevel): readonly P
     [level, language, managerMuted],
   );
   const second = Math.floor(world.now / 1000);
+  const openRisks = toDisplayedRisks(world, world.ledger.riskReasons);
   // biome-ignore lint/correctness/useExhaustiveDependencies: calls need updating only once per second
-  return useMemo(() => pager(world), [pager, world.events, second]);
+  return useMemo(() => pager({ ...world, openRisks }), [pager, world.events, second, openRisks.join()]);
 }
