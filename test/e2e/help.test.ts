@@ -77,7 +77,7 @@ it('says unasked that a guided lab cannot be completed, and goes back with one p
   const page = await open(session);
   await page.locator('.setback').getByText('would not finish within the time limit').waitFor();
   expect(await findScreenProblems(page, 'dead end')).toEqual([]);
-  await button(page, /^Return to/).press('Enter');
+  await page.getByRole('button', { name: /^Return to/ }).press('Enter');
   await page.locator('.setback').waitFor({ state: 'detached' });
   expect(await exportRun(page)).toMatchObject({ at: 0, takenBack: 1 });
   expect(pageProblems(page)).toEqual([]);

@@ -36,7 +36,7 @@ it('puts a submitted design into production, and resumes the year after a reload
   await skipAhead(page);
   await chooseFrom(page, 'call', 'Consultant');
   await button(/^Pay/).click();
-  await page.getByRole('dialog').getByText('Set the new password for the Cluster service').waitFor();
+  await page.getByRole('dialog').getByText('The service account password must be changed back').waitFor();
   await page.keyboard.press('Escape');
   const date = await page.locator('.year-goal .goal-title').textContent();
   await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 5);
@@ -72,7 +72,7 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
   await page
     .getByRole('region', { name: 'Open risks' })
-    .getByText(/Replace the failed part: drive/)
+    .getByText(/Replace this part: drive/)
     .waitFor();
   expect(await page.getByRole('region', { name: 'Recovery metrics' }).textContent()).toMatch(/\(MTBF\)\d+ d/);
   expect(await findScreenProblems(page, 'quarterly review')).toEqual([]);

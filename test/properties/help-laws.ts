@@ -42,7 +42,7 @@ export function expectTrueClues(session: Session, step: NextStep): void {
   const { world } = session.frame();
   const view = createObjectiveTracker(session).current();
   const clues = getClues(session, view, step) ?? expect.fail();
-  const text = [...describeClue(world, clues), describeApproach(world, clues, undefined)].join(' ');
+  const text = [describeClue(world, clues), describeApproach(world, clues, undefined)].join(' ');
   expect(text).not.toMatch(/\{\{|undefined|\b[a-z]+:[a-z]+\./);
   const weaknesses = clues.symptoms.flatMap((one) =>
     one.kind === 'problem' && one.problem.kind === 'weakness' && !one.problem.deviation ? one.problem : [],

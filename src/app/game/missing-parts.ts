@@ -1,4 +1,4 @@
-import { listOpenSymptoms, type ObjectiveView } from '#session';
+import { findEarlyTest, listOpenSymptoms, type ObjectiveView } from '#session';
 import type { Game } from './game.ts';
 import { describeSymptom } from './help/symptom-text.ts';
 
@@ -8,14 +8,15 @@ const MAX_PARTS = 3;
 /** A guided lab names problems without being asked. */
 export const isGuidedLab = ({ can, session }: Game): boolean => can.coach && session.level.coach === 'on';
 
-/** Describes what an objective lacks. A guided lab does so unasked, unless finding it is the task. */
+/** Describes what an objective lacks. A guided lab, or one whose test came early, does so unless it is the task. */
 export function describeMissingParts(game: Game, view: ObjectiveView): readonly string[] {
   const isPuzzle =
     view.colleague?.state === 'flawed' || view.steps.some(({ solo, isDone }) => solo && !isDone);
-  if ((isPuzzle || !isGuidedLab(game)) && !(game.can.hints && view.isMissingRevealed)) return [];
+  const { world } = game.session.frame();
+  const isUnasked = isGuidedLab(game) || (game.can.hints && findEarlyTest(world) !== null);
+  if ((isPuzzle || !isUnasked) && !(game.can.hints && view.isMissingRevealed)) return [];
   // An unfinished checklist already lists the later work.
   const count = view.steps.every(({ isDone }) => isDone) ? MAX_PARTS : 1;
-  const { world } = game.session.frame();
   return listOpenSymptoms(world, view)
     .slice(0, count)
     .map((symptom) => describeSymptom(world, symptom));

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type AnnouncedChange,
@@ -35,6 +35,18 @@ const isFixKnown = ({ isOpen, isExplained, source, faultKind }: IncidentStatus):
   isOpen && (isExplained || (source === 'change' && faultKind !== 'utility'));
 
 const focusSkipButton = () => document.querySelector<HTMLElement>('.top-next')?.focus();
+
+/** The repair is worked out again after each command, and not on every frame. */
+function Repair({ session, incident }: { readonly session: Session; readonly incident: IncidentStatus }) {
+  const { language } = useTranslation('year').i18n;
+  const commandCount = session.deeds().length;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a command or the language changes the text
+  const text = useMemo(
+    () => explainRepair(session.frame().world, toProblem(incident)),
+    [session, commandCount, language],
+  );
+  return <CodeText text={text} />;
+}
 
 /** Lists what the quarter asks of the trainee. */
 export function QuarterPanel({ game }: { readonly game: Game }) {
@@ -81,7 +93,7 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
               })}
             </h3>
             <p>
-              <CodeText text={explainRepair(world, toProblem(incident))} />
+              <Repair session={session} incident={incident} />
             </p>
           </Card>
         ))}

@@ -3,6 +3,7 @@ import { t } from '#i18n';
 import { type Problem, previewRepair } from '#session';
 import { describeDirections } from '../play/coach/directions.ts';
 import { describeTask } from '../play/coach/task-text.ts';
+import { formatPartName } from '../play/rack-room/part-text.ts';
 
 export const toProblem = ({ source, faultKind, target, hit }: IncidentStatus): Problem => ({
   kind: 'fault',
@@ -14,16 +15,19 @@ export const toProblem = ({ source, faultKind, target, hit }: IncidentStatus): P
 
 /** Lists the steps of a repair. They are the ones that Help and the scripted operator take. */
 export function describeRepair(world: World, problem: Problem): string {
-  const goals = new Set(
-    previewRepair(world, problem, world).map((one) => `${describeTask(world, one).goal}.`),
-  );
+  // The steps of a replacement depend on the spares cart, but its goal does not.
+  if (problem.kind === 'fault' && problem.target.kind === 'part')
+    return t('year:consultant.replace', { part: formatPartName(problem.hit) });
+  const steps = [...previewRepair(world, problem, world)];
+  const goals = new Set(steps.map((step) => `${describeTask(step.world, step.command).goal}.`));
+  if (steps.at(-1)?.command.type === 'offlineResource') goals.add(t('year:consultant.bringOnline'));
   return goals.size === 0 ? t('year:consultant.noRepair') : [...goals].join(' ');
 }
 
 /** Adds the directions for the repair's main step, which is the first one after any moves. */
 export function explainRepair(world: World, problem: Problem): string {
-  const main = previewRepair(world, problem, world).find(({ type }) => type !== 'moveGroup');
-  const { how = '', values = [] } = (main && describeDirections(world, main)) ?? {};
+  const main = [...previewRepair(world, problem, world)].find(({ command }) => command.type !== 'moveGroup');
+  const { how = '', values = [] } = (main && describeDirections(main.world, main.command)) ?? {};
   const entries = values.map(({ label, value }) => `${label}: ${value}.`);
   return [describeRepair(world, problem), how, ...entries].join(' ').trim();
 }

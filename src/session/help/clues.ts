@@ -103,8 +103,8 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
   // What the trainee has broken is no secret.
   const [own] = world.year === undefined ? listHandoverWeaknesses(session).map(toWeaknessProblem) : [];
   if (own !== undefined) {
-    const [command = null] = previewRepair(world, own, getWorldAtLogStart(session));
-    return { isAuthoredTrue: false, symptoms: [...outage, toSymptom(own)], command };
+    const [first] = previewRepair(world, own, getWorldAtLogStart(session));
+    return { isAuthoredTrue: false, symptoms: [...outage, toSymptom(own)], command: first?.command ?? null };
   }
   const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...listRiskSymptoms(session, world)];
   const isPartlyDone = view?.need.kind === 'redundancyRestored' && view.progress.done > 0;

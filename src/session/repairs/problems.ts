@@ -1,4 +1,11 @@
-import { type Command, findAffectedObjectName, hasWeakness, type Weakness, type World } from '#domain';
+import {
+  executeCommand,
+  findAffectedObjectName,
+  hasWeakness,
+  validateCommand,
+  type Weakness,
+  type World,
+} from '#domain';
 import { listOpenMissingParts, rows } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
 import { isFaultPresent, listActiveFaults } from './active-faults.ts';
@@ -66,11 +73,18 @@ export function getRepair(world: World, problem: Problem, start: World): Procedu
   return repair(world, problem.subject, start);
 }
 
-/** Lists a repair's commands without playing them. A step that depends on an earlier one's result is missing. */
-export function previewRepair(world: World, problem: Problem, start: World): readonly Command[] {
-  const procedure = getRepair(world, problem, start);
-  const commands: Command[] = [];
-  for (let step = procedure.next(); step.done !== true; step = procedure.next(world))
-    commands.push(step.value);
-  return commands;
+/**
+ * Yields a repair's commands, each with the world that precedes it. No time passes, so a command that must wait for
+ * an earlier one has no effect on the later worlds.
+ */
+export function* previewRepair(from: World, problem: Problem, start: World) {
+  const procedure = getRepair(from, problem, start);
+  // A run that has ended accepts no command.
+  let world: World = { ...from, goal: { ...from.goal, outcome: 'running' } };
+  for (let step = procedure.next(); step.done !== true; step = procedure.next(world)) {
+    const command = step.value;
+    yield { world, command };
+    if (validateCommand(world, command).ok)
+      world = executeCommand(world, { seq: 0, at: world.now, actor: 'script', command }).world;
+  }
 }

@@ -44,7 +44,7 @@ export async function followCoachToEnd(
     await waitForCoach(page);
     await checkMessages(page);
     const view = await readCoach(page, options.asksColleague === true);
-    if (view === null) continue;
+    if (view === null || view.text.instruction.startsWith('Help is looking')) continue;
     if (view.isWaiting && Date.now() - changedAt < STUCK_MS) {
       await closeIntroduction(page);
       continue;

@@ -38,7 +38,7 @@ function readHints(session: Session) {
   const world = worldOf(session);
   const step = world.year === undefined ? getNextStep(session).step : null;
   const clues = getClues(session, createObjectiveTracker(session).current(), step) ?? expect.fail();
-  const clue = describeClue(world, clues).join(' ');
+  const clue = describeClue(world, clues);
   return {
     isAuthored: clues.isAuthoredTrue,
     clue,

@@ -69,6 +69,7 @@ export function Coach(props: CoachProps) {
       read().perform?.();
     }, SHOW_MS);
   };
+  if (guidance === null) return null;
   const { soloTask, offeredObjective, offer } = guidance;
   return (
     <>
@@ -127,9 +128,9 @@ function Highlights({ boxes, isShowing }: Pick<Guidance, 'boxes'> & { readonly i
   );
 }
 
-/** Returns the current guidance. Its identity is stable until its content changes. */
-function useGuidance(read: () => Guidance): Guidance {
-  const [guidance, setGuidance] = useState(read);
+/** Returns the current guidance, or null until the first is ready. Its identity is stable until its content changes. */
+function useGuidance(read: () => Guidance): Guidance | null {
+  const [guidance, setGuidance] = useState<Guidance | null>(null);
   useEffect(() => {
     let vagueSince: number | null = null;
     const look = () => {
@@ -140,15 +141,15 @@ function useGuidance(read: () => Guidance): Guidance {
       const isWaiting = vagueSince !== null && performance.now() - vagueSince < TARGET_TIMEOUT_MS;
       setGuidance((now) => {
         // The previous text stays, but its control might be gone.
-        const shown = isWaiting ? { ...now, boxes: [] } : next;
-        return isSameGuidance(now, shown) ? now : shown;
+        const shown = isWaiting ? now && { ...now, boxes: [] } : next;
+        return now && shown && isSameGuidance(now, shown) ? now : shown;
       });
     };
     look();
     const timer = setInterval(look, POLL_MS);
     return () => clearInterval(timer);
   }, [read]);
-  const { element } = guidance;
+  const element = guidance?.element ?? null;
   useEffect(() => {
     if (element !== null) element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [element]);

@@ -1,7 +1,7 @@
 import type { Command } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { t } from '#i18n';
-import type { NextStep, Retreat } from '#session';
+import { canPlanHelp, type NextStep, type Retreat } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getAdvisor } from '../../game/help/advisor.ts';
 import { describeProblem } from '../../game/help/symptom-text.ts';
@@ -60,7 +60,8 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       ? textGuidance(t('coach:ended'))
       : { ...pointAtControl(link), goal: t('coach:ended') };
   }
-  if (step?.kind === 'undo' || step?.kind === 'restart') return pointAtRetreat(step);
+  if (step?.kind === 'undo' || step?.kind === 'restart')
+    return canPlanHelp(session) ? pointAtRetreat(step) : textGuidance(t('coach:offPath'));
   const view = director.current();
   const objective = view
     ? getLocalizedLevelText(session.level, preferences.language, world)?.objectives[view.id]

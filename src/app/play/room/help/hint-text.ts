@@ -1,9 +1,10 @@
 import type { World } from '#domain';
 import { getGenerationRules } from '#domain/selectors';
 import { t } from '#i18n';
-import type { Clues, Symptom } from '#session';
+import type { Clues, NextStep, ObjectiveView, Symptom } from '#session';
 import { describeSymptom } from '../../../game/help/symptom-text.ts';
 import { describePlace, type Tools } from '../../coach/find-place.ts';
+import { describeWait } from '../../coach/wait-text.ts';
 
 /** Says where a symptom can be investigated. It does not depend on the cause. */
 function describeEvidence(world: World, symptom: Symptom): string {
@@ -21,10 +22,9 @@ function describeEvidence(world: World, symptom: Symptom): string {
   return t(`hints:look.area.${isDevice ? 'hardware' : area}`);
 }
 
-/** Returns the sentences of the first hint, apart from the level's own. */
-export function describeClue(world: World, { symptoms }: Clues): readonly string[] {
-  return symptoms.map((symptom) => describeSymptom(world, symptom));
-}
+/** Returns the symptoms of the first hint, or an empty string if there are none. */
+export const describeClue = (world: World, { symptoms }: Clues): string =>
+  symptoms.map((symptom) => describeSymptom(world, symptom)).join(' ');
 
 /** Returns the second hint, or null if there is no place to look at. */
 export function describeApproach(world: World, { symptoms, command }: Clues, tools: Tools): string | null {
@@ -32,3 +32,14 @@ export function describeApproach(world: World, { symptoms, command }: Clues, too
   const symptom = symptoms.find(({ kind }) => kind !== 'missing');
   return symptom === undefined ? null : describeEvidence(world, symptom);
 }
+
+/** Returns the first hint if nothing shows a symptom. `step` is null if the hint must not depend on it. */
+export function describeIdleClue(view: ObjectiveView | null, step: NextStep | null): string {
+  const hasWork =
+    step === null ? view?.progress.isAwaited === false : step.kind === 'act' && step.purpose.kind !== 'close';
+  return t(hasWork ? 'hints:unmet' : 'hints:quiet');
+}
+
+/** Returns the second hint if there is no place to look at. */
+export const describeIdleApproach = (world: World, step: NextStep | null): string =>
+  step?.kind === 'wait' ? describeWait(world, step.until).why : t('hints:look.nothing');

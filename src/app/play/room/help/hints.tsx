@@ -8,8 +8,7 @@ import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { GlossaryScope, GlossaryText } from '../../../shell/glossary/glossary-text.tsx';
 import { useNextStep } from '../../coach/use-next-step.ts';
-import { describeWait } from '../../coach/wait-text.ts';
-import { describeApproach, describeClue } from './hint-text.ts';
+import { describeApproach, describeClue, describeIdleApproach, describeIdleClue } from './hint-text.ts';
 import { NextAction } from './next-action.tsx';
 import { RetreatOffer } from './retreat-offer.tsx';
 
@@ -36,44 +35,38 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
   const tools = useStore(getToolStore(game));
   const { hints = [], title = view?.id } = (view && text?.objectives[view.id]) ?? {};
   const list = useRef<HTMLOListElement>(null);
+  const hasStep = step !== null;
   useEffect(() => {
-    list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' });
-  }, [count]);
-  if (step?.kind === 'undo' || step?.kind === 'restart')
+    if (hasStep || !needsStep) list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' });
+  }, [count, hasStep, needsStep]);
+  const isRetreat = step?.kind === 'undo' || step?.kind === 'restart';
+  // In a lab, there is no point in a clue to work that cannot be finished.
+  if (isRetreat && !hidesCauses(session))
     return (
       <p className="hint hint-blocked">
         <RetreatOffer game={game} retreat={step} />
       </p>
     );
   const clues = getClues(session, view, step);
-  const authored = (index: number) => <AuthoredHint hint={hints[index]} lang={text?.lang} />;
-  const looking = <span className="hint-looking">{t('looking')}</span>;
   const renderStage = (index: number): ReactNode => {
-    if (index === 2 && step?.kind === 'none') return t(clues?.symptoms.length ? 'noRepair' : 'quiet');
-    if (index === 2 && canPlan)
-      return step === null ? looking : <NextAction {...{ game, view, text, step }} />;
+    const authored = <AuthoredHint hint={hints[index]} lang={text?.lang} />;
     // Without a solution, Help cannot tell whether the level's own hints still apply.
-    if (!canPlan && view !== null) return authored(index);
-    if (clues === null) return looking;
+    if (!canPlan && view !== null) return authored;
+    if (index === 2) return <NextAction game={game} view={view} text={text} step={step} />;
+    if (clues === null) return <span className="hint-looking">{t('looking')}</span>;
     const isAuthored = clues.isAuthoredTrue && hints[index] !== undefined;
-    const waiting = step?.kind === 'wait' && !hidesCauses(session) ? describeWait(world) : null;
+    const known = hidesCauses(session) ? null : step;
     if (index === 1)
       return isAuthored ? (
-        authored(1)
+        authored
       ) : (
-        <Sentences list={[describeApproach(world, clues, tools) ?? waiting?.why ?? t('look.nothing')]} />
+        <Sentence text={describeApproach(world, clues, tools) ?? describeIdleApproach(world, known)} />
       );
-    const sentences = describeClue(world, clues);
+    const symptoms = describeClue(world, clues);
     return (
       <>
-        <Sentences
-          list={
-            sentences.length > 0 || isAuthored
-              ? sentences
-              : [t(step?.kind === 'act' && step.purpose.kind !== 'close' ? 'unmet' : 'quiet')]
-          }
-        />
-        {isAuthored && authored(0)}
+        <Sentence text={symptoms !== '' || isAuthored ? symptoms : describeIdleClue(view, known)} />
+        {isAuthored && authored}
       </>
     );
   };
@@ -98,10 +91,10 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
   );
 }
 
-const Sentences = ({ list }: { readonly list: readonly string[] }) =>
-  list.length > 0 && (
+const Sentence = ({ text }: { readonly text: string }) =>
+  text !== '' && (
     <span>
-      <GlossaryText text={list.join(' ')} />
+      <GlossaryText text={text} />
     </span>
   );
 

@@ -6,13 +6,14 @@ import { serializeCanonical } from '#kernel';
 import { getCauseText, type LevelText } from '#levels';
 import {
   findAnswerHints,
+  getClues,
   hasSeenAnswerHint,
   type NextStep,
   type ObjectiveView,
   revealsRootCause,
 } from '#session';
 import type { Game } from '../../../game/game.ts';
-import { getHintRequests } from '../../../game/help/hint-requests.ts';
+import { getHintRequests, listOpenObjectives } from '../../../game/help/hint-requests.ts';
 import { getToolStore } from '../../../game/help/tools.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
@@ -22,19 +23,21 @@ import { describeAction } from '../../coach/directions.ts';
 import { needsHiddenPanel } from '../../coach/hidden-panels.ts';
 import { describeTask } from '../../coach/task-text.ts';
 import { describeWait, findSkipOffer } from '../../coach/wait-text.ts';
+import { RetreatOffer } from './retreat-offer.tsx';
 import { useAnswerPrompt } from './use-answer-prompt.tsx';
 
 interface NextActionProps {
   readonly game: Game;
   readonly view: ObjectiveView | null;
   readonly text: LevelText | null;
-  readonly step: NextStep;
+  /** Null while Help is looking. */
+  readonly step: NextStep | null;
 }
 
-type Action = Extract<NextStep, { readonly kind: 'act' }>;
+type ActionStep = Extract<NextStep, { readonly kind: 'act' }>;
 
 /** The steps of one repair, or for one cause, belong together. Each other step is work of its own. */
-function getSubject({ command, purpose }: Action): string {
+function getSubject({ command, purpose }: ActionStep): string {
   if (purpose.kind === 'solution') return purpose.cause ?? serializeCanonical(command);
   return serializeCanonical(purpose.kind === 'prepare' ? purpose.next : purpose);
 }
@@ -51,51 +54,67 @@ function listAnswers(world: World, text: LevelText): readonly string[] {
   });
 }
 
-/** The third hint: one action or a wait and, in a case, the cause behind it. */
-export function NextAction({ game, view, text, step }: NextActionProps) {
+/** The third hint: the next step and, if it is the answer hint of a case, the root causes. */
+export function NextAction(props: NextActionProps) {
   const { t } = useTranslation('hints');
-  const { session, director } = game;
-  const { world } = session.frame();
-  const store = getHintRequests(game).subject;
-  const asked = useStore(store);
-  const subject = step.kind === 'act' ? getSubject(step) : null;
-  useEffect(() => {
-    if (asked === null) store.set(subject);
-  }, [store, asked, subject]);
+  const { game, view, text, step } = props;
+  const { session } = game;
   const isAnswer = view !== null && view.id in findAnswerHints(session.level);
-  const isAsked =
-    asked === null || asked === subject || (step.kind === 'act' && step.purpose.kind === 'close');
-  const isWithheld = revealsRootCause(world, step) && !hasSeenAnswerHint(session.level, director.shown());
-  const cause =
-    step.kind === 'act' && step.purpose.kind === 'solution' && isAsked && !isWithheld && step.purpose.cause;
-  const causes = new Set([
-    ...(text && isAnswer ? listAnswers(world, text) : []),
-    ...(text && cause ? [getCauseText(text, cause).summary ?? ''] : []),
-  ]);
+  const answers = text && isAnswer ? listAnswers(session.frame().world, text) : [];
   const render = () => {
+    if (step === null) return <span className="hint-looking">{t('looking')}</span>;
+    if (step.kind === 'act') return <Action {...props} step={step} answers={answers} />;
     if (step.kind === 'wait') return <Wait game={game} until={step.until} />;
-    if (step.kind !== 'act') return null;
-    if (isWithheld) return <WithheldAnswer game={game} />;
-    if (isAsked) return <Directions game={game} step={step} />;
-    return (
-      <ActionButton size="small" onPress={() => store.set(subject)}>
-        {t('nextAction')}
-      </ActionButton>
-    );
+    if (step.kind !== 'none') return <RetreatOffer game={game} retreat={step} />;
+    return t(getClues(session, view, step)?.symptoms.length ? 'noRepair' : 'quiet');
   };
   return (
     <>
-      {causes.size > 0 && (
-        <span lang={text?.lang}>
-          <GlossaryText text={[...causes].join(' ')} />
-        </span>
-      )}
+      {answers.length > 0 && <LevelSentence text={answers.join(' ')} lang={text?.lang} />}
       {render()}
     </>
   );
 }
 
-function Directions({ game, step }: { readonly game: Game; readonly step: Action }) {
+const LevelSentence = ({ text, lang }: { readonly text: string; readonly lang: string | undefined }) => (
+  <span lang={lang}>
+    <GlossaryText text={text} />
+  </span>
+);
+
+/** Shows an action with its cause, if the trainee has asked for it. `answers` have been shown already. */
+function Action(props: NextActionProps & { readonly step: ActionStep; readonly answers: readonly string[] }) {
+  const { t } = useTranslation('hints');
+  const { game, view, text, step } = props;
+  const { session, director } = game;
+  const store = getHintRequests(game).subject;
+  const [asked, subject] = [useStore(store), getSubject(step)];
+  useEffect(() => {
+    if (asked === null) store.set(subject);
+  }, [store, asked, subject]);
+  if (revealsRootCause(session.frame().world, step) && !hasSeenAnswerHint(session.level, director.shown()))
+    return <WithheldAnswer game={game} />;
+  if (asked !== null && asked !== subject && step.purpose.kind !== 'close')
+    return (
+      <ActionButton size="small" onPress={() => store.set(subject)}>
+        {t('nextAction')}
+      </ActionButton>
+    );
+  const { cause, objective } = step.purpose.kind === 'solution' ? step.purpose : {};
+  const summary = text && cause ? getCauseText(text, cause).summary : null;
+  const other = listOpenObjectives(game).find(({ id }) => id === objective && id !== view?.id);
+  return (
+    <>
+      {other && <span>{t('otherFirst', { objective: text?.objectives[other.id]?.title ?? other.id })}</span>}
+      {summary !== null && !props.answers.includes(summary) && (
+        <LevelSentence text={summary} lang={text?.lang} />
+      )}
+      <Directions game={game} step={step} />
+    </>
+  );
+}
+
+function Directions({ game, step }: { readonly game: Game; readonly step: ActionStep }) {
   const { t } = useTranslation('hints');
   const { world } = game.session.frame();
   const { how, values } = describeAction(world, step.command, getToolStore(game).get());

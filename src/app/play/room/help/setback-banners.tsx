@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeWeakness, localizeEnumValue } from '#content';
 import { translate } from '#i18n';
-import { allowsUndo, type EarlyTest, findPointBefore, reviewEarlyTest } from '#session';
+import { allowsUndo, canPlanHelp, type EarlyTest, findPointBefore, reviewEarlyTest } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getAdvisor } from '../../../game/help/advisor.ts';
 import { revealHints } from '../../../game/help/hint-requests.ts';
@@ -19,7 +19,7 @@ const MAX_WEAKNESSES = 2;
 /** Says unasked that the run can no longer be completed (H4). */
 export function DeadEndBanner({ game }: { readonly game: Game }) {
   const step = useStore(getAdvisor(game));
-  if (step?.kind !== 'undo' && step?.kind !== 'restart') return null;
+  if ((step?.kind !== 'undo' && step?.kind !== 'restart') || !canPlanHelp(game.session)) return null;
   return (
     <p className="app-notice setback" role="status">
       <RetreatOffer game={game} retreat={step} />

@@ -16,11 +16,12 @@ export function Setbacks({ game, onHint }: { readonly game: Game; readonly onHin
   const isGuided = useCoachToggle(game)?.isOn === true || isGuidedLab(game);
   if (world.goal.outcome !== 'running' || hidesCauses(session)) return null;
   const test = can.hints && can.controls ? findEarlyTest(world) : null;
-  if ((test === null && !isGuided) || !canPlanHelp(session)) return null;
   return (
     <Suspense>
       {isGuided && <DeadEndBanner game={game} />}
-      {test !== null && <EarlyTestBanner key={test.at} game={game} test={test} onHint={onHint} />}
+      {test !== null && canPlanHelp(session) && (
+        <EarlyTestBanner key={test.at} game={game} test={test} onHint={onHint} />
+      )}
     </Suspense>
   );
 }
