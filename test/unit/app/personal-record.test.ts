@@ -51,17 +51,20 @@ describe('the time to resolve', () => {
     expect(seconds * 1000).toBeLessThan(shift.report().endedAtMs / 2);
   });
 
-  it('requires a completed and safe run in real-time mode', () => {
+  it('requires a completed and safe run in real-time mode, and omits a failover test after the repair', () => {
     const close = (first: readonly Command[], ...last: readonly Command[]) => {
       const session = wrappingUpSession('47-failover-test', 101, first);
-      for (const command of last) session.submit(command);
+      for (const command of last) expect(session.submit(command).ok).toBe(true);
       runScript(session, [], session.level.setup.deadlineMs);
       expect(session.report().outcome).toBe('won');
-      return timeOf(session);
+      return session;
     };
-    expect(close([REAL_TIME])).not.toBeNull();
-    expect(close([])).toBeNull();
-    expect(close([REAL_TIME], { type: 'holdPowerButton', device: 'NODE2' })).toBeNull();
+    const untested = timeOf(close([REAL_TIME])) ?? expect.fail();
+    const tested = close([REAL_TIME], { type: 'moveGroup', group: 'EVS1', to: 'NODE1' });
+    expect(tested.frame().world.ledger.entries.at(-1)?.kind).toBe('ownAction');
+    expect(timeOf(tested)).toEqual(untested);
+    expect(timeOf(close([]))).toBeNull();
+    expect(timeOf(close([REAL_TIME], { type: 'holdPowerButton', device: 'NODE2' }))).toBeNull();
     expect(timeOf(wrappingUpSession(CASE, 1, [REAL_TIME]))).toBeNull();
   });
 });
