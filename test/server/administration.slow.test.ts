@@ -1,5 +1,6 @@
 import {
   copyFileSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -9,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { LogEntry } from '#classroom';
@@ -32,7 +33,10 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 function newFolder(files: Readonly<Record<string, string | Buffer>> = {}): string {
   const folder = mkdtempSync(join(root, 'data-'));
-  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
   return folder;
 }
 
@@ -201,14 +205,25 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
     expect(await rows(target, table)).toEqual(await rows(source, table));
 });
 
-it("restores every data table of the latest release's database from a new backup", async () => {
+it("restores the custom content and every data table of the latest release's database from a new backup", async () => {
+  const content = {
+    'levels/mine/level.yaml': 'A level',
+    'items/storage/mine.yaml': 'A question',
+    'exams/mine.yaml': 'An exam',
+    'lti.json': 'The LTI settings',
+  };
+  const unrelated = { 'notes.txt': '', 'items-old/mine.yaml': '' };
   const [source, target] = [
-    newFolder({ 'classes.db': readFixture(`${latestVersion}/classes.db`) }),
+    newFolder({ 'classes.db': readFixture(`${latestVersion}/classes.db`), ...content, ...unrelated }),
     newFolder(),
   ];
   const file = join(newFolder(), 'class.backup');
   expect(await run('backup', file, '--data', source)).toMatch(/^0 /);
   expect(await run('restore', file, '--data', target)).toMatch(/^0 /);
+  const restoredFiles = Object.keys({ ...content, ...unrelated })
+    .filter((name) => existsSync(join(target, name)))
+    .map((name) => [name, readFileSync(join(target, name), 'utf8')]);
+  expect(Object.fromEntries(restoredFiles)).toEqual(content);
   const [original, restored] = [
     openSqlite(join(source, 'classes.db')),
     openSqlite(join(target, 'classes.db')),
