@@ -76,10 +76,22 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('erasing a t
     const trainee = await idOf(id);
     const details = { name: NAME, studentId: 'student-4711', email: 'zq@example.org' };
     await post(`courses/${id}/roster`, { names: [], details: [details] });
-    for (const one of trainees) for (const activity of [lab, removedLab]) await one.play(activity, 1, true);
-    const [own = '', other = ''] = await Promise.all(
-      trainees.map(async (one) => (await one.progress()).trainee.cells[0]?.seat),
+    // A simulation command stores the attempt and the seed of each run in progress under its seat's ID.
+    const desks = await Promise.all(
+      trainees.map(async (one) => DeskClient.open(server.url, (await one.enter(lab)).token)),
     );
+    const closeDesks = () => void desks.map((desk) => desk.close());
+    onTestFinished(closeDesks);
+    const [own = '', other = ''] = desks.map(({ seat }) => seat.id);
+    await pollUntil(async () => (await server.store.states(lab)).size === 2, 'both runs');
+    // The runs count as in progress a little longer, but must not log the command before they are played below.
+    closeDesks();
+    const action = { type: 'pauseNode', node: 'NODE2' } as const;
+    await server.trainer.sendCommand(lab, { id: 'action', to: 'all', at: null, do: action });
+    const [{ attempts, seeds } = expect.fail()] = await server.trainer.listCommands(lab);
+    for (const bySeat of [attempts, seeds])
+      expect(bySeat).toEqual({ [own]: expect.any(Number), [other]: expect.any(Number) });
+    for (const one of trainees) for (const activity of [lab, removedLab]) await one.play(activity, 1, true);
     await server.trainer.sendCommand(lab, { id: 'private', to: [own], at: null, say: `Well done, ${NAME}` });
     await server.trainer.sendCommand(lab, { id: 'shared', to: [own, other], at: null, say: 'Take a break' });
     await remove(`seats/${own}?reason=private-reason`);
@@ -108,7 +120,10 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('erasing a t
     await erase(lab);
     await expectNoTrace(traces);
     expect(await outcomeOf(zelda.progress())).toBe('404 noSeat');
-    expect(await server.trainer.listCommands(lab)).toMatchObject([{ id: 'shared', to: [other] }]);
+    expect(await server.trainer.listCommands(lab)).toMatchObject([
+      { id: 'action', to: [other], attempts: { [other]: 1 }, seeds: { [other]: seeds?.[other] } },
+      { id: 'shared', to: [other] },
+    ]);
     for (const n of [3, 2]) await post(`classes/${id}/history/${n}/restore`);
     const after = await course.gradebook();
     expect(after.rows).toEqual(before.rows.filter(({ name }) => name === 'Ben'));
