@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { migrateWorld, type PortId } from '#domain';
+import { migrateWorld, type PortId, type World } from '#domain';
 import { hasPower, listLiveFeedsForDevice } from '#domain/selectors';
 import { hours, minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
@@ -117,7 +117,7 @@ describe('building feeds', () => {
   });
 });
 
-it('a UPS from rules version 12 keeps the time at which its battery runs out', () => {
+it('a UPS from rules version 12 keeps the time at which its battery runs out, in a single timer', () => {
   const run = createFedRoom();
   unplug(run, 'UPS1/psu1');
   run.wait(minutes(4));
@@ -128,7 +128,11 @@ it('a UPS from rules version 12 keeps the time at which its battery runs out', (
     charts: Object.fromEntries(Object.entries(charts).filter(([, { machine }]) => machine !== 'ups')),
     queue: queue.map((item) => (item.to === 'ups:dev:UPS1' ? { ...item, ...timer } : item)),
   };
+  const listTimers = (world: World) => world.queue.map(({ at, to }) => `${at} ${to}`).toSorted();
+  const expected = listTimers(run.world);
   run.world = migrateWorld(old, 12) ?? expect.fail();
+  // Nothing would cancel a leftover timer when power returns.
+  expect(listTimers(run.world)).toEqual(expected);
   expectRuntime(run, minutes(6));
   expect(upsEvents(run)).toEqual(['ups.onBattery', 'ups.depleted']);
 });
