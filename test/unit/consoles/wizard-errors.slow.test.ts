@@ -8,7 +8,7 @@ import {
 } from '#domain';
 import { defaultPortRule } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
-import { ms, seconds } from '#kernel';
+import { minutes, ms, seconds } from '#kernel';
 import type { Session } from '#session';
 import {
   initialAddNodesFields,
@@ -54,6 +54,8 @@ import {
   createWindowsSetupSpec,
   initialWindowsSetupState,
 } from '../../../src/consoles/windows-setup/setup-form.ts';
+import { powerOnDevices, prepareWindows, wiringCommands } from '../../support/build-cluster.ts';
+import { EngineHarness } from '../../support/engine-harness.ts';
 import {
   degradedClusterSession,
   frontEndSession,
@@ -67,6 +69,7 @@ import {
   sessionWithoutDataDisk,
   submitInOrder,
 } from '../../support/screens/wizard-sessions.ts';
+import { twoNodeRoom } from '../../support/worlds.ts';
 
 // These tests check which page shows which message. The browser tests check that each wizard displays one.
 
@@ -100,13 +103,13 @@ beforeAll(async () => {
 });
 
 const sessionBefore = (type: Command['type']) => sessionBeforeCommand((command) => command.type === type);
-const createQuery = (session: Session) => (command: Command) =>
-  validateCommand(session.frame().world, command);
+const createQuery = (run: Session | EngineHarness) => (command: Command) =>
+  validateCommand(run instanceof EngineHarness ? run.world : run.frame().world, command);
 const toMessage = (reason: Reason | null) => (reason === null ? '' : translateReason(reason));
 
 /** Returns a function that asserts that changed input stops the wizard on a page, and no earlier. */
 function openWizard<Fields, Page extends string>(
-  session: Session,
+  run: Session | EngineHarness,
   spec: WizardSpec<Fields, Page>,
   initial: NoInfer<Fields>,
   lastInputPage?: NoInfer<Page>,
@@ -115,7 +118,7 @@ function openWizard<Fields, Page extends string>(
     const fields = { ...initial, ...change };
     const pages = spec.getPages(fields);
     const validate = (page: Page) =>
-      validateWizardPage(spec, { page, fields }, lastInputPage ?? pages.at(-1) ?? page, createQuery(session));
+      validateWizardPage(spec, { page, fields }, lastInputPage ?? pages.at(-1) ?? page, createQuery(run));
     expect.soft(toMessage(validate(errorPage))).toContain(message);
     expect.soft(pages.find(validate), message).toBe(errorPage);
   };
@@ -273,14 +276,34 @@ it('Windows Setup', () => {
 });
 
 it('New Partition (L-14)', () => {
-  const { fields } = initialPartitionWizardState('NODE1', 1, 'Q', 'Quorum');
-  const expectError = openWizard(sessionBefore('formatVolume'), partitionWizardSpec, fields);
+  // Drives Q and S exist, and the wizard partitions a third disk.
+  const room = twoNodeRoom();
+  const run = new EngineHarness({
+    ...room,
+    disks: [...room.disks, { array: 'ARRAY1', number: 3, sizeMb: 1024 }],
+  });
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
+  prepareWindows(run);
+  run.do({ type: 'initialiseDisk', node: 'NODE1', disk: 3 });
+  const { fields } = initialPartitionWizardState('NODE1', 3, 'T', 'Logs');
+  const expectError = openWizard(run, partitionWizardSpec, fields);
+  expectError('letter', { letter: 'S' }, 'This drive letter is already in use.');
+  expectError('letter', { mountPath: 'S:' }, 'Specify a folder in the root of a volume');
   expectError(
     'letter',
     { mountPath: 'C:\\Logs' },
     'Folders on drive C: are available only to the local server',
   );
   expectError('format', { fileSystem: 'FAT32', label: 'A*' }, INVALID);
+  expectError('format', { fileSystem: 'FAT32', label: 'x'.repeat(12) }, TOO_LONG);
+
+  run.do({ type: 'formatVolume', node: 'NODE1', disk: 1, fileSystem: 'FAT32', label: '', letter: 'Q' });
+  run.wait(minutes(1));
+  expectError('letter', { mountPath: 'Q:\\Logs' }, 'is not formatted with NTFS');
+  run.do({ type: 'addMountPoint', node: 'NODE1', disk: 1, path: 'S:\\Logs' });
+  expectError('letter', { mountPath: 'S:\\Logs' }, 'Another volume is already mounted at S:\\Logs.');
+  expectError('letter', { mountPath: 'Q:\\Logs' }, 'cannot host the mount point');
 });
 
 it('New Object - User', () => {
