@@ -17,6 +17,7 @@ import {
   signInAsInstructor,
   tabAndPress,
 } from '../support/class/pages.ts';
+import { layoutProblems } from '../support/layout.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { LONG_TIMEOUTS } from '../support/timeouts.ts';
 
@@ -46,10 +47,18 @@ async function importRoster(page: Page): Promise<void> {
   await openCoursePage(page, 'People');
   await press(page, 'Import roster');
   // A sheet of this size would be unpacked in a worker, which the Content Security Policy blocks.
-  const cells = ['Name', 'Zoë Berg', ...Array.from({ length: 30 }, () => '')];
+  const cells = ['Name', 'Zoë Berg', ...Array.from({ length: 29 }, () => ''), 'Tom Young'];
   const data = cells.map((name, row) => [name, ...Array.from({ length: 700 }, (_, column) => row + column)]);
   await selectFile(Buffer.from(await (await writeXlsxFile(data).toBlob()).arrayBuffer()));
   await page.getByRole('rowheader', { name: 'Zoë Berg' }).waitFor();
+  // Only this roster is longer than the preview, so only here can rows be clipped.
+  await expect.poll(() => layoutProblems(page)).toEqual([]);
+  // Use the mouse wheel, because focus and scripts can also scroll a container that hides its overflow.
+  const lastRow = page.getByRole('rowheader', { name: 'Tom Young' });
+  expect(await lastRow.evaluate(isInView)).toBe(false);
+  await page.locator('.roster-scroll').hover();
+  await page.mouse.wheel(0, 2000);
+  await expect.poll(() => lastRow.evaluate(isInView)).toBe(true);
 
   await selectFile(
     Buffer.from(
