@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { globSync } from 'tinyglobby';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { productVersion } from '#version';
 import { hashBuildInputs } from '../../scripts/build-records.ts';
@@ -47,7 +48,7 @@ describe('the package, installed in an empty folder', () => {
     });
   });
 
-  it('unpacks to at most 65 MB, with one copy of the archive', () => {
+  it('unpacks to at most 65 MB, with all content and one copy of the archive', () => {
     const root = join(installed.folder, 'node_modules/cluster-room');
     const names = readdirSync(root, { recursive: true, encoding: 'utf8' });
     const files = names.map((name) => statSync(join(root, name))).filter((stats) => stats.isFile());
@@ -55,6 +56,12 @@ describe('the package, installed in an empty folder', () => {
     expect(names.filter((name) => name.includes('rules-9'))).toEqual([
       join('dist/assets/archive/rules-9.js'),
     ]);
+    // The program reads these folders, and its help refers to the documentation.
+    for (const folder of ['courses', 'docs', 'exams', 'items', 'learning-path', 'levels']) {
+      const listFiles = (cwd: string) => globSync(`${folder}/**`, { cwd }).toSorted();
+      expect(listFiles(root), folder).toEqual(listFiles(process.cwd()));
+      expect(listFiles(root), folder).not.toEqual([]);
+    }
   });
 
   it('opens the browser and plays level 00 to its debrief', async () => {
