@@ -19,16 +19,6 @@ export interface PartitionFields {
   readonly label: string;
 }
 
-/** The errors to report on the drive letter page. */
-const letterCodes: readonly ReasonCode[] = [
-  'letter.invalid',
-  'letter.taken',
-  'mount.pathInvalid',
-  'mount.hostNotShared',
-  'mount.hostIsMounted',
-  'mount.hostNotNtfs',
-  'mount.folderTaken',
-];
 /** The errors to report on the format page. */
 const formatCodes: readonly ReasonCode[] = [
   'name.empty',
@@ -42,7 +32,7 @@ export const partitionWizardSpec: WizardSpec<PartitionFields, PartitionPageId> =
   getPages: () => partitionPageIds,
   buildCommand: buildFormatVolumeCommand,
   findErrorPage: (reason) => {
-    if (letterCodes.includes(reason)) return 'letter';
+    if (/^(letter|mount)\./.test(reason)) return 'letter';
     return formatCodes.includes(reason) ? 'format' : 'welcome';
   },
   findMissingInput: (page, { letter, mountPath }) =>

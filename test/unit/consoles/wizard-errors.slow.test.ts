@@ -54,7 +54,7 @@ import {
   createWindowsSetupSpec,
   initialWindowsSetupState,
 } from '../../../src/consoles/windows-setup/setup-form.ts';
-import { powerOnDevices, prepareWindows, wiringCommands } from '../../support/build-cluster.ts';
+import { buildCluster, powerOnDevices, prepareWindows, wiringCommands } from '../../support/build-cluster.ts';
 import { EngineHarness } from '../../support/engine-harness.ts';
 import {
   degradedClusterSession,
@@ -278,10 +278,8 @@ it('Windows Setup', () => {
 it('New Partition (L-14)', () => {
   // Drives Q and S exist, and the wizard partitions a third disk.
   const room = twoNodeRoom();
-  const run = new EngineHarness({
-    ...room,
-    disks: [...room.disks, { array: 'ARRAY1', number: 3, sizeMb: 1024 }],
-  });
+  const setup = { ...room, disks: [...room.disks, { array: 'ARRAY1', number: 3, sizeMb: 1024 }] };
+  const run = new EngineHarness(setup);
   for (const command of wiringCommands) run.do(command);
   powerOnDevices(run);
   prepareWindows(run);
@@ -297,6 +295,15 @@ it('New Partition (L-14)', () => {
   );
   expectError('format', { fileSystem: 'FAT32', label: 'A*' }, INVALID);
   expectError('format', { fileSystem: 'FAT32', label: 'x'.repeat(12) }, TOO_LONG);
+  const cluster = new EngineHarness(setup);
+  for (const command of wiringCommands) cluster.do(command);
+  for (const build of [powerOnDevices, prepareWindows, buildCluster]) build(cluster);
+  cluster.do({ type: 'initialiseDisk', node: 'NODE1', disk: 3 });
+  openWizard(cluster, partitionWizardSpec, fields)(
+    'letter',
+    { mountPath: 'Q:\\Logs' },
+    'cannot host mount points',
+  );
 
   run.do({ type: 'formatVolume', node: 'NODE1', disk: 1, fileSystem: 'FAT32', label: '', letter: 'Q' });
   run.wait(minutes(1));
