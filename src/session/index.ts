@@ -101,7 +101,14 @@ export {
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
-export { type Clues, getClues, listOpenSymptoms, revealsRootCause, type Symptom } from './help/clues.ts';
+export {
+  type Clues,
+  findStepSymptom,
+  getClues,
+  listOpenSymptoms,
+  revealsRootCause,
+  type Symptom,
+} from './help/clues.ts';
 export { type EarlyTest, findEarlyTest, findPointBefore, reviewEarlyTest } from './help/early-test.ts';
 export { followHelp, type HelpCounts, type HelpedRun } from './help/follow-help.ts';
 export { followPlan, isFollowedExactly, type NextStep } from './help/follow-plan.ts';

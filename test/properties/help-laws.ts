@@ -56,9 +56,12 @@ export function expectTrueClues(session: Session, step: NextStep): void {
   }
   expect(clues).toEqual(getClues(session, view, null));
   const start = getInitialWorld(session.level, session.seed);
-  expect(clues.symptoms.filter((one) => one.kind === 'problem' && one.problem.kind !== 'weakness')).toEqual(
-    [],
-  );
+  const problems = clues.symptoms.filter(({ kind }) => kind === 'problem');
+  if (session.deeds().length === 0) expect(problems).toEqual([]);
+  expect(problems).not.toContainEqual({
+    kind: 'problem',
+    problem: expect.objectContaining({ kind: 'fault' }),
+  });
   expect(weaknesses.filter((one) => hasWeakness(start, one))).toEqual([]);
   const summaries = listUnfixedCauses(world).flatMap(
     ({ id }) => getCauseText(session.level.texts['en'] ?? expect.fail(), id).summary ?? [],

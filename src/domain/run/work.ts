@@ -1,5 +1,6 @@
 // Reads the work in progress from the event queue. Only the pace depends on it, so it affects no result.
 import { minutes, type QueueItem } from '#kernel';
+import { isRunningAsClusterMember } from '../cluster/states.ts';
 import { chartStatePath, computerChartId, groupChartId, nodeIdFromChartId } from '../core/charts.ts';
 import type { Cause, DomainEvent } from '../core/domain-event.ts';
 import type { GroupId, JobId, NodeId, ResourceId, ServiceId } from '../core/ids.ts';
@@ -204,12 +205,20 @@ const isPlannedWorkRunning = (world: World): boolean =>
   isFirmwareUpdating(world) ||
   rows(world, 'node').some((node) => findActiveMaintenanceRun(node) !== undefined);
 
+/** Whether a node is on its way back, because of the trainee or because the whole cluster is starting. */
+const isNodeReturning = (world: World, { kind, isOwn }: Work): boolean =>
+  (kind === 'join' && isOwn) ||
+  (['restart', 'startup', 'join'].includes(kind) &&
+    !rows(world, 'node').some(
+      ({ id }) => isRunningAsClusterMember(world, id) && computerState(world, id) === 'running',
+    ));
+
 /** Lists the services that will stay down until the trainee acts. */
 export function listNeglectedServices(world: World): readonly string[] {
   const down = Object.entries(world.ledger.open).filter(
     ([, { kind }]) => kind === 'ownAction' || kind === 'diagnosis',
   );
-  if (down.length === 0 || listWork(world).some(({ kind, isOwn }) => kind === 'join' && isOwn)) return [];
+  if (down.length === 0 || listWork(world).some((work) => isNodeReturning(world, work))) return [];
   return down.flatMap(([service, { kind }]) => {
     if (kind === 'diagnosis') return service;
     const id = service as ServiceId;

@@ -1,5 +1,5 @@
 // Decides what the first two hints say (H5). In a case or a year, it reads only what the trainee can see (H6).
-import type { Command, ServiceId, World } from '#domain';
+import { type Command, findOpenChange, type PortId, type ServiceId, type World } from '#domain';
 import {
   listClusterNodes,
   listNeglectedServices,
@@ -11,13 +11,22 @@ import {
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { ObjectiveView } from '../objective-tracker.ts';
 import { listOpenRisks, type OpenRisk } from '../open-risks.ts';
-import { listFaultProblems, type Problem, previewRepair, toWeaknessProblem } from '../repairs/problems.ts';
+import {
+  isSameProblem,
+  listDamage,
+  listFaultProblems,
+  type Problem,
+  previewRepair,
+  toWeaknessProblem,
+} from '../repairs/problems.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import type { Session } from '../session-types.ts';
 import { hidesCauses } from './availability.ts';
 import { findEarlyTest } from './early-test.ts';
 import type { NextStep } from './follow-plan.ts';
 import { matchSteps } from './open-steps.ts';
+import type { PlannedStep } from './plan-types.ts';
+import { haveSameObject } from './same-action.ts';
 
 /** Something that is still open, as the trainee can see it. */
 export type Symptom =
@@ -29,7 +38,11 @@ export type Symptom =
     }
   | { readonly kind: 'problem'; readonly problem: Problem }
   | { readonly kind: 'risk'; readonly risk: OpenRisk }
-  | { readonly kind: 'missing'; readonly part: MissingPart };
+  | { readonly kind: 'missing'; readonly part: MissingPart }
+  /** A cable occupies a port from which the solution's cable leads to `wanted`. */
+  | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
+  /** A year's announced change, or a colleague's proposal, is open. */
+  | { readonly kind: 'change' | 'proposal' };
 
 export interface Clues {
   /** Whether the level's own first two hints are still true. */
@@ -76,6 +89,19 @@ export function listOpenSymptoms(world: World, { missing }: ObjectiveView): read
 const isTest = (session: Session, { id, need }: ObjectiveView): boolean =>
   'fault' in need && !matchSteps(session).some(({ objective }) => objective === id);
 
+/** Returns what is wrong, if a step corrects something. */
+export function findStepSymptom({
+  command,
+  purpose,
+}: Pick<PlannedStep, 'command' | 'purpose'>): Symptom | null {
+  if (purpose.kind === 'repair') return toSymptom(purpose.problem);
+  return purpose.kind === 'prepare' &&
+    command.type === 'disconnectCable' &&
+    purpose.next.type === 'connectCable'
+    ? { kind: 'misplaced', port: command.port, wanted: purpose.next.to }
+    : null;
+}
+
 function getLabClues(session: Session, view: ObjectiveView | null, step: NextStep): Clues {
   const { world } = session.frame();
   const purpose = step.kind === 'act' ? step.purpose : step.kind === 'wait' ? step.next : undefined;
@@ -92,26 +118,55 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
   if (isAuthoredTrue) return { isAuthoredTrue, symptoms: [], command };
   const unrepaired = step.kind === 'none' ? listFaultProblems(world).map(toSymptom) : [];
   const open = view === null ? unrepaired : listOpenSymptoms(world, view);
-  const subject =
-    step.kind === 'act' && purpose?.kind === 'repair' ? [toSymptom(purpose.problem)] : open.slice(0, 1);
-  return { isAuthoredTrue, symptoms: [...findOutage(world), ...subject], command };
+  const subject = (step.kind === 'act' && findStepSymptom(step)) || open[0] || [];
+  return { isAuthoredTrue, symptoms: findOutage(world).concat(subject), command };
 }
+
+const findFirstCommand = (session: Session, problem: Problem): Command | null =>
+  previewRepair(session.frame().world, problem, getWorldAtLogStart(session)).next().value?.command ?? null;
+
+/** Lists what the trainee has broken, which is no secret. A device that they have turned off explains the rest. */
+function listOwnProblems(session: Session): readonly Problem[] {
+  const { world } = session.frame();
+  const weaknesses = world.year === undefined ? listHandoverWeaknesses(session).map(toWeaknessProblem) : [];
+  const isOwn = (problem: Problem) => {
+    const repair = findFirstCommand(session, problem);
+    return repair !== null && session.deeds().some(({ command }) => haveSameObject(command, repair));
+  };
+  return weaknesses.length === 0 ? [] : [...listDamage(world, ['deviceOff']).filter(isOwn), ...weaknesses];
+}
+
+function listYearTasks(world: World): readonly Symptom[] {
+  if (world.year === undefined) return [];
+  if (world.year.proposals.some(({ state }) => state === 'open')) return [{ kind: 'proposal' }];
+  return findOpenChange(world) === undefined ? [] : [{ kind: 'change' }];
+}
+
+/** Whether the fault that tests an objective of a case has occurred. */
+const isTestOver = ({ goal }: World, { need }: ObjectiveView): boolean =>
+  'fault' in need &&
+  goal.incident?.causes.some(
+    ({ role, fault, occurredAt }) =>
+      role === 'test' && fault === `fault:${need.fault}` && occurredAt !== null,
+  ) === true;
 
 function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
   const { world } = session.frame();
   const outage = findOutage(world);
-  // What the trainee has broken is no secret.
-  const [own] = world.year === undefined ? listHandoverWeaknesses(session).map(toWeaknessProblem) : [];
-  if (own !== undefined) {
-    const [first] = previewRepair(world, own, getWorldAtLogStart(session));
-    return { isAuthoredTrue: false, symptoms: [...outage, toSymptom(own)], command: first?.command ?? null };
-  }
+  const [own] = listOwnProblems(session);
+  if (own !== undefined)
+    return {
+      isAuthoredTrue: false,
+      symptoms: [...outage, toSymptom(own)],
+      command: findFirstCommand(session, own),
+    };
   const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...listRiskSymptoms(session, world)];
   const isPartlyDone = view?.need.kind === 'redundancyRestored' && view.progress.done > 0;
   const isOverdue = view?.progress.isAwaited === true && listNeglectedServices(world).length > 0;
   return {
-    isAuthoredTrue: view !== null && !view.isUndone && !isPartlyDone && !isOverdue,
-    symptoms: [...outage, ...open.slice(0, 1)],
+    isAuthoredTrue:
+      view !== null && !view.isUndone && !isPartlyDone && !isOverdue && !isTestOver(world, view),
+    symptoms: [...outage, ...open.slice(0, 1), ...listYearTasks(world)],
     command: null,
   };
 }
@@ -126,11 +181,17 @@ export function getClues(session: Session, view: ObjectiveView | null, step: Nex
 }
 
 /** Whether a step would tell the trainee the root cause of a case. */
-export function revealsRootCause({ goal }: World, step: NextStep): boolean {
+export function revealsRootCause(session: Session, step: NextStep): boolean {
+  const { goal } = session.frame().world;
   const roots =
     goal.incident?.causes.filter(({ role, occurredAt }) => role === 'root' && occurredAt !== null) ?? [];
   if (step.kind !== 'act' || step.purpose.kind === 'close') return false;
   const { purpose } = step;
+  if (
+    purpose.kind === 'repair' &&
+    listOwnProblems(session).some((one) => isSameProblem(one, purpose.problem))
+  )
+    return false;
   return purpose.kind === 'solution'
     ? roots.some(({ id }) => id === purpose.cause)
     : roots.some(({ fixed, fixedAt }) => fixed.length > 0 && fixedAt === null);

@@ -29,6 +29,8 @@ const RETRY_MS = minutes(20);
 export interface HelpOptions {
   /** Whether the trainee can undo actions. By default, they can unless the level or the run forbids it. */
   readonly canUndo?: boolean;
+  /** The sequence numbers of the commands that came from the same button press as their predecessor. */
+  readonly joined?: readonly number[];
   /** An earlier plan for this run. Its remaining steps are kept if they still work. */
   readonly previous?: HelpPlan | null;
 }
@@ -44,8 +46,8 @@ const isPerfect = ({ isWon, open }: Outcome): boolean => isWon && open === 0;
 
 function isNoWorse(one: Outcome, other: Outcome): boolean {
   if (!one.isWon || !other.isWon) return one.isWon;
-  const savesDowntime = lostUserMs(one.trial.world) < lostUserMs(other.trial.world);
-  return one.open <= other.open && (savesDowntime || one.trial.steps.length <= other.trial.steps.length);
+  const extraDowntime = lostUserMs(one.trial.world) - lostUserMs(other.trial.world);
+  return one.open <= other.open && (extraDowntime || one.trial.steps.length - other.trial.steps.length) <= 0;
 }
 
 class Search {
@@ -114,9 +116,9 @@ function findObstacle({ obstacle, world }: Trial): Obstacle {
   return isLate ? { kind: 'timeLimit' } : describeUnmet(world);
 }
 
-function findRetreat(session: Session, obstacle: Obstacle): Retreat {
+function findRetreat(session: Session, obstacle: Obstacle, joined: readonly number[]): Retreat {
   const search = new Search();
-  const points = listReturnPoints(session);
+  const points = listReturnPoints(session).filter(({ undone: [first] }) => !joined.includes(first?.seq ?? 0));
   const to = findLatestPoint(
     points,
     (point) =>
@@ -176,7 +178,10 @@ const getSlack = (world: World): number =>
   isSandbox(world) || isShift(world.goal) ? Infinity : getTimeLimit(world) - world.now;
 
 /** Finds a way to complete a lab or case, by playing it on copies of the run. The session does not change. */
-export function planHelp(session: Session, { canUndo = true, previous = null }: HelpOptions = {}): HelpPlan {
+export function planHelp(
+  session: Session,
+  { canUndo = true, joined = [], previous = null }: HelpOptions = {},
+): HelpPlan {
   const { world } = session.frame();
   const origin = {
     now: world.now,
@@ -199,6 +204,8 @@ export function planHelp(session: Session, { canUndo = true, previous = null }: 
   if (isWon) return toPlan(trial);
   const obstacle = findObstacle(trial);
   const isUndoable = canUndo && allowsUndo(world) && session.level.isTest !== true;
-  const retreat: Retreat = isUndoable ? findRetreat(session, obstacle) : { kind: 'restart', obstacle };
+  const retreat: Retreat = isUndoable
+    ? findRetreat(session, obstacle, joined)
+    : { kind: 'restart', obstacle };
   return { origin, retreat, steps: [], lastWaitMs: 0, slackMs: Infinity };
 }

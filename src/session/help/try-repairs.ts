@@ -9,6 +9,7 @@ import {
 } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
+import { damageKinds } from '../repairs/damage.ts';
 import { hasRepair } from '../repairs/deviation-repairs.ts';
 import {
   getRepair,
@@ -66,18 +67,24 @@ export function listProblems({ world, session, budget }: Trial): readonly Proble
     ...listRedundancyWeaknesses(world),
     ...listWeaknesses(world).filter(({ weakness }) => BLOCKING.includes(weakness)),
   ].map(toWeaknessProblem);
-  const [faults, damage] = [listFaultProblems(world), listDamage(world)];
+  const faults = listFaultProblems(world);
+  const damage = listDamage(
+    world,
+    damageKinds.filter((kind) => kind !== 'cableMoved'),
+  );
+  // Most cables are moved for a reason, and in a sandbox, the cabling is the user's choice.
+  const moved = isSandbox(world) ? [] : listDamage(world, ['cableMoved']);
   // Users who are down should not wait for a technician if a button brings them back.
   const isUrgent = listNeglectedServices(world).length > 0;
-  return isUrgent ? [...damage, ...faults, ...weaknesses] : [...faults, ...damage, ...weaknesses];
+  return [...(isUrgent ? [...damage, ...faults] : [...faults, ...damage]), ...weaknesses, ...moved];
 }
 
 /** Carries out a repair, and starts the groups that it has stopped. Nothing is kept unless the problem is gone. */
 export const tryRepair = (trial: Trial, problem: Problem): boolean =>
   trial.attempt((copy) => {
     const start = getWorldAtLogStart(copy.session);
-    const purpose = { kind: 'repair', problem } as const;
     const run = (on: Trial, one: Problem) => {
+      const purpose = { kind: 'repair', problem: one } as const;
       const repair = getRepair(on.world, one, start);
       return on.run(isSandbox(on.world) ? withRepairButton(on.world, one, repair) : repair, purpose);
     };

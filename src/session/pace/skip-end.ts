@@ -41,11 +41,11 @@ export interface Skip {
 /** The stages of a failover or restart. They are part of the wait for that work. */
 const STAGES =
   /^(computer|service|node|regroup|quorum|link|interface|network|group|resource|exchange|users|mail|risk|fault)\./;
-/** A year's review and a proposal interrupt any skip. */
-const QUESTIONS = /^(year\.(reviewOpened|proposed)|shift\.proposed)$/;
+/** A year's review, the last window for a change, and a proposal interrupt any skip. */
+const QUESTIONS = /^(year\.(reviewOpened|lastWindow|proposed)|shift\.proposed)$/;
 /** News that gives the trainee something to do, unless they are waiting for something else. */
 const NEWS =
-  /^(objective\.met|year\.(lastWindow|outsideFailureEnded)|ups\.powerRestored|site\.restored|node\.quarantineEnded)$/;
+  /^(objective\.met|year\.outsideFailureEnded|ups\.powerRestored|site\.restored|node\.quarantineEnded)$/;
 
 /** A skip continues past a failure that affects nobody if its message arrives within this time. */
 const ALERT_DELAY_MS = minutes(1);

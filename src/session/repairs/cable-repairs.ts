@@ -1,6 +1,7 @@
 import type { Command, CommandOf, PortId, World } from '#domain';
 import {
   evaluatePlugCandidates,
+  eventsSinceRunStart,
   findCableAtPort,
   findDeviceByName,
   listDevicePorts,
@@ -85,4 +86,28 @@ export function* returnMovedCords(world: World, source: string): Procedure {
     latest = yield* issue(latest, { type: 'disconnectCable', port: inlet }, previous);
   }
   return latest;
+}
+
+/** Lists the cables of the start of the run that have been unplugged, and one of whose ports has a different cable now. */
+export function listMovedCables(world: World): readonly Connect[] {
+  const changes = eventsSinceRunStart(world.events).flatMap(({ type, data }) =>
+    type === 'cable.connected' || type === 'cable.disconnected'
+      ? { type, cable: { type: 'connectCable', ...data } as Connect }
+      : [],
+  );
+  const shareAPort = (a: Connect, b: Connect) =>
+    [a.from, a.to].some((port) => port === b.from || port === b.to);
+  return changes.flatMap(({ type, cable }, index) => {
+    const isOriginal = !changes.slice(0, index).some((one) => shareAPort(one.cable, cable));
+    const isMoved = findCableAtPort(world, cable.from) !== findCableAtPort(world, cable.to);
+    return type === 'cable.disconnected' && isOriginal && isMoved ? cable : [];
+  });
+}
+
+/** Unplugs whatever has taken the place of a moved cable, and plugs that cable back in. */
+export function returnCable(world: World, port: string): Procedure {
+  const cable = listMovedCables(world).find(({ from }) => from === port);
+  if (cable === undefined) return issue(world);
+  const taken = [cable.from, cable.to].filter((end) => !isFree(world, end));
+  return issue(world, ...taken.map((end): Command => ({ type: 'disconnectCable', port: end })), cable);
 }

@@ -13,7 +13,7 @@ import {
   nodeState,
   rows,
 } from '#domain/selectors';
-import { listUnpluggedCables, reconnect } from './cable-repairs.ts';
+import { listMovedCables, listUnpluggedCables, reconnect, returnCable } from './cable-repairs.ts';
 import { listUnusableDisks, needsRestore, prepareDisk, restoreFromBackup } from './database-repairs.ts';
 import { networkRepairs } from './network-repairs.ts';
 import { findPulledPart, restorePart } from './part-repairs.ts';
@@ -141,6 +141,7 @@ export const damageSpecs = {
       ),
     repair: onStore((world, { fields }) => issue(world, { type: 'mountStore', ...fields })),
   },
+  cableMoved: { list: (world) => listMovedCables(world).map(({ from }) => from), repair: returnCable },
 } satisfies Record<string, DamageSpec>;
 
 export type DamageKind = keyof typeof damageSpecs;

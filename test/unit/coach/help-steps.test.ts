@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, CommandOf } from '#domain';
-import { isRunningAsClusterMember, rows } from '#domain/selectors';
+import { isRunningAsClusterMember, listWork, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { type Advice, createSession, getNextStep, type HelpPlan, type Session } from '#session';
-import { findPendingOperation } from '../../../src/app/play/coach/pending-operation.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
+import { listHelpCommands } from '../../support/coached-run.ts';
 
 const zero = getBuiltInLevel('00-first-five-minutes');
 const seconds = (count: number) => ms(count * 1000);
@@ -95,7 +95,7 @@ describe("Help's next step", () => {
         isRunningAsClusterMember(session.frame().world, id),
       );
     while (!isUp()) {
-      expect(findPendingOperation(session.frame().world)).toMatchObject({ name: 'NODE2' });
+      expect(listWork(session.frame().world)).toContainEqual(expect.objectContaining({ name: 'NODE2' }));
       session.advanceTo(ms(session.frame().world.now + 1000));
     }
   });
@@ -123,6 +123,21 @@ describe("Help's next step", () => {
       expect(session.submit({ type: 'connectCable', cableKind, from, to })).toMatchObject({ ok: true });
     expect(follow(session, level.setup.deadlineMs).slice(0, 3)).toContain('disconnectCable');
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  });
+
+  it('has a cable moved back that was in place at the start', () => {
+    const session = createSession({ level: getBuiltInLevel('52-prepare-the-nodes'), seed: 4 });
+    session.submit({ type: 'disconnectCable', port: 'NODE2/nic2' });
+    session.submit({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic2', to: 'LAN-SW1/9' });
+    expect(listHelpCommands(session)).toContainEqual(expect.objectContaining({ cableKind: 'crossover' }));
+    expect(session.report().outcome).toBe('won');
+  });
+
+  it('restores service with a cord before it waits for a technician', () => {
+    const session = createSession({ level: getBuiltInLevel('02-two-of-everything'), seed: 1 });
+    session.advanceTo(seconds(95 * 60));
+    const types = listHelpCommands(session).map(({ type }) => type);
+    expect(types.indexOf('connectCable')).toBeLessThan(types.indexOf('callTechnician'));
   });
 
   it('corrects the one setting that a step got wrong', () => {

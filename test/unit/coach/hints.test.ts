@@ -150,7 +150,7 @@ describe('the hints of a case (H6)', () => {
     const root = start('05-a-log-that-lies');
     const reveals = (session: Session) => {
       followHelp(session, { isEnough: () => getNextStep(session).step.kind === 'act' });
-      return revealsRootCause(worldOf(session), getNextStep(session).step);
+      return revealsRootCause(session, getNextStep(session).step);
     };
     expect([reveals(contributing), reveals(root)]).toEqual([false, true]);
   });
@@ -165,6 +165,12 @@ it('the hints of a year name the node that is down, and where to look', () => {
     clue: 'The node NODE2 is down.',
     approach: expect.stringMatching(/System log/),
   });
+});
+
+it('the hints of a year name an announced change that is still open', () => {
+  const session = startYear(4);
+  session.submit({ type: 'startQuarter' });
+  expect(readHints(session).clue).toContain('announced change');
 });
 
 describe('a run that cannot be completed (H3)', () => {

@@ -89,11 +89,15 @@ class Advisor implements ReadableStore<NextStep | null> {
   };
 
   private async search(): Promise<void> {
-    const { session, mode, isLed } = this.game;
+    const { session, mode, isLed, undoHistory } = this.game;
     const { world } = session.frame();
     this.isSearching = true;
     const canUndo = modes[mode].commands !== 'team' && !isLed.get();
-    const plan = await this.planner.plan({ canUndo, previous: this.latest?.plan ?? null });
+    const plan = await this.planner.plan({
+      canUndo,
+      joined: undoHistory.groupedCommandSeqs(),
+      previous: this.latest?.plan ?? null,
+    });
     this.latest = { plan, world };
     this.isSearching = false;
     this.scheduleUpdate();

@@ -1,6 +1,6 @@
 import { describeMissingPart, formatPortLabel, localizeEnumValue } from '#content';
-import type { FaultKind, World } from '#domain';
-import { listScoredServices } from '#domain/selectors';
+import type { FaultKind, PortId, World } from '#domain';
+import { findCableAtPort, listScoredServices } from '#domain/selectors';
 import { type Resources, t, translate } from '#i18n';
 import type { OpenRisk, Problem, Symptom } from '#session';
 
@@ -32,10 +32,22 @@ function describeRisk(world: World, risk: OpenRisk): string {
   return t(`hints:risk.${risk.area}`, { services: services.join(', ') || t('hints:anyGroup') });
 }
 
+function describeMisplacedCable(world: World, port: PortId, wanted: PortId): string {
+  const { from = port, to = port } = findCableAtPort(world, port) ?? {};
+  const format = (id: PortId) => formatPortLabel(id, translate);
+  return t('hints:misplaced', {
+    port: format(port),
+    actual: format(from === port ? to : from),
+    wanted: format(wanted),
+  });
+}
+
 export function describeSymptom(world: World, symptom: Symptom): string {
   if (symptom.kind === 'problem') return describeProblem(symptom.problem);
   if (symptom.kind === 'missing') return describeMissingPart(symptom.part, translate);
   if (symptom.kind === 'risk') return describeRisk(world, symptom.risk);
+  if (symptom.kind === 'misplaced') return describeMisplacedCable(world, symptom.port, symptom.wanted);
+  if (symptom.kind !== 'outage') return t(`hints:${symptom.kind}`);
   const { service, users, isNeglected } = symptom;
   const impact = t(users === 0 ? 'hints:outage.delayed' : 'hints:outage.users', { service, count: users });
   return isNeglected ? `${impact} ${t('hints:outage.neglected')}` : impact;

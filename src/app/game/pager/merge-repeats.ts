@@ -8,7 +8,7 @@ export interface RepeatableMessage extends PagerCard {
   readonly at: SimTime;
   readonly event: DomainEvent;
   readonly needsDecision: boolean;
-  /** Present if the alert has occurred more than once. The message keeps the time of the first. */
+  /** Present if the alert has occurred more than once. The message has the first time and the latest text. */
   readonly repeats?: { readonly count: number; readonly lastAt: SimTime };
 }
 
@@ -21,12 +21,11 @@ export function mergeRepeats<M extends RepeatableMessage>(
   const merged = new Map<string, M>();
   for (const message of messages) {
     const { id, event, title, body, needsDecision, at } = message;
-    const key = needsDecision ? `${findFirstOccurrence(events, event).id} ${title} ${body}` : id;
+    // An ID begins with that of its event. The rest tells apart the messages about one event.
+    const key = needsDecision ? id.replace(/^\d+/, String(findFirstOccurrence(events, event).id)) : id;
     const first = merged.get(key);
-    merged.set(
-      key,
-      first ? { ...first, repeats: { count: (first.repeats?.count ?? 1) + 1, lastAt: at } } : message,
-    );
+    const repeats = { count: (first?.repeats?.count ?? 1) + 1, lastAt: at };
+    merged.set(key, first ? { ...first, title, body, repeats } : message);
   }
   const findEarlier = ({ event, body, repeats }: M) =>
     repeats &&

@@ -1,17 +1,18 @@
 import type { Command } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { t } from '#i18n';
-import { canPlanHelp, type NextStep, type Retreat } from '#session';
+import { canPlanHelp, findStepSymptom, type NextStep, type Retreat } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getAdvisor } from '../../game/help/advisor.ts';
-import { describeProblem } from '../../game/help/symptom-text.ts';
+import { describeSymptom } from '../../game/help/symptom-text.ts';
 import { getToolStore } from '../../game/help/tools.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import { describeAction } from './directions.ts';
 import { pointAtFailover } from './failover-walkthrough.ts';
-import { findPlace } from './find-place.ts';
+import { findPlace, isConsole } from './find-place.ts';
 import {
+  findElementByName,
   findUsableElement,
   type Guidance,
   keepVisibleBoxes,
@@ -74,13 +75,16 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
         : {};
     return pointAtFailover(game) ?? { ...pointAtWait(game, step.until), ...watched };
   }
-  const solo = view && getSoloGuidance(view, objective);
+  // The trainee's own damage comes before a task that is theirs to try, but a colleague's mistake is such a task.
+  const isRepair = step?.purpose.kind === 'repair' && view?.colleague?.state !== 'flawed';
+  const solo = view && !isRepair && getSoloGuidance(view, objective);
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
   if (step === null) return pointAtFailover(game) ?? { ...textGuidance(t('hints:looking')), isVague: true };
   if (step.purpose.kind === 'close')
     return { ...textGuidance(t('coach:wrapUp')), goal: t('debrief:handover.title') };
   // The reason for a solo task has been given already, and a repair has a reason of its own.
-  const hasOwnReason = view?.isSolo || view?.steps.some((one) => one.solo) || step.purpose.kind === 'repair';
+  const hasOwnReason =
+    view?.isSolo || view?.steps.some((one) => one.solo) || step.purpose.kind !== 'solution';
   const reason = objective?.why === undefined || hasOwnReason ? {} : { why: objective.why };
   return { ...describeGoal(game, step), ...reason, ...pointAtAction(game, room, step.command) };
 }
@@ -95,15 +99,14 @@ function pointAtRetreat({ kind }: Retreat): Guidance {
   return { ...(button === null ? text : pointAtControl(button)), goal: t('hints:retreat.goal') };
 }
 
-function describeGoal({ session }: Game, { command, purpose }: Extract<NextStep, { readonly kind: 'act' }>) {
+function describeGoal({ session }: Game, step: Extract<NextStep, { readonly kind: 'act' }>) {
   const { world } = session.frame();
-  const clearsPort = purpose.kind === 'prepare' && command.type === 'disconnectCable';
-  const { goal, why } = describeTask(world, clearsPort ? purpose.next : command);
-  return {
-    goal: clearsPort ? t('coach:wrongCable', { goal }) : goal,
-    ...(why !== undefined && { why }),
-    ...(purpose.kind === 'repair' && { why: describeProblem(purpose.problem) }),
-  };
+  const { goal, why } = describeTask(world, step.command);
+  // The texts for a part already say why it must be replaced, which can be its size.
+  const isAboutPart = step.command.type === 'removePart' || step.command.type === 'installPart';
+  const symptom = isAboutPart ? null : findStepSymptom(step);
+  const reason = symptom === null ? why : describeSymptom(world, symptom);
+  return { goal, ...(reason !== undefined && { why: reason }) };
 }
 
 /** Points at the next control for a command. Where it finds none, it gives the directions as text. */
@@ -112,8 +115,13 @@ function pointAtAction(game: Game, room: RoomHandle | null, command: Command): G
   const { world } = session.frame();
   if (needsHiddenPanel(world, command)) return textGuidance(t('hints:showAll'));
   const tools = getToolStore(game).get();
-  const pointer =
-    findPlace(world, command, tools) === 'command-prompt' ? null : pointAtCommand({ session, room }, command);
+  const place = findPlace(world, command, tools);
+  const close =
+    place !== null &&
+    isConsole(place) &&
+    findElementByName(document, 'dialog:modal button', t('app:shell.close'));
+  if (close) return pointAtControl(close);
+  const pointer = place === 'command-prompt' ? null : pointAtCommand({ session, room }, command);
   if (pointer !== null) return pointer;
   const { how, values } = describeAction(world, command, tools);
   const text = { ...textGuidance(how), values: values.map((one) => ({ ...one, isCurrent: false })) };

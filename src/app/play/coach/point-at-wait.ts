@@ -5,8 +5,8 @@ import { describeWait, findSkipOffer } from './wait-text.ts';
 
 /** Explains what the trainee is waiting for. It points at a control only if the wait would not end soon. */
 export function pointAtWait(game: Game, until: number | null): Guidance {
-  const { pacer, session, isLed } = game;
-  const { kind, ...text } = describeWait(session.frame().world, until);
+  const { pacer, isLed } = game;
+  const { kind, ...text } = describeWait(game, until);
   const { pace } = pacer.status();
   const resume = findUsableElement('.stage-paused button');
   if (resume !== null) return { ...text, ...pointAtControl(resume) };

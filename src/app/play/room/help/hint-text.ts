@@ -1,7 +1,14 @@
 import type { World } from '#domain';
-import { getGenerationRules } from '#domain/selectors';
+import {
+  findDelivery,
+  getGenerationRules,
+  isWrappingUp,
+  listClusterNodes,
+  nodeState,
+} from '#domain/selectors';
 import { t } from '#i18n';
 import type { Clues, NextStep, ObjectiveView, Symptom } from '#session';
+import type { Game } from '../../../game/game.ts';
 import { describeSymptom } from '../../../game/help/symptom-text.ts';
 import { describePlace, type Tools } from '../../coach/find-place.ts';
 import { describeWait } from '../../coach/wait-text.ts';
@@ -9,11 +16,16 @@ import { describeWait } from '../../coach/wait-text.ts';
 /** Says where a symptom can be investigated. It does not depend on the cause. */
 function describeEvidence(world: World, symptom: Symptom): string {
   const generation = getGenerationRules(world).shell === 'powershell' ? 'powershell' : 'consoles';
-  if (symptom.kind === 'outage') return t(`hints:look.outage.${generation}`, symptom);
+  const isClusterDown = listClusterNodes(world).every(({ id }) => nodeState(world, id) === 'Down');
+  if (symptom.kind === 'outage')
+    return isClusterDown ? t('hints:look.noNode') : t(`hints:look.outage.${generation}`, symptom);
+  if (symptom.kind === 'change' || symptom.kind === 'proposal') return t(`hints:look.${symptom.kind}`);
   if (symptom.kind !== 'risk') return t('hints:look.changes');
   const { risk } = symptom;
   if (risk.kind === 'node') return t(`hints:look.node.${generation}`, risk);
   if (risk.kind === 'group') return t(`hints:look.outage.${generation}`, { service: risk.name });
+  const spare = t(findDelivery(world) === undefined ? 'hints:look.spare' : 'hints:look.delivery');
+  if (risk.kind === 'part') return `${t('hints:look.part', risk)} ${spare}`;
   if (risk.kind !== 'redundancy') return t(`hints:look.${risk.kind}`, risk);
   const { area } = risk;
   if (area === 'node' || area === 'quorum' || area === 'network')
@@ -41,5 +53,8 @@ export function describeIdleClue(view: ObjectiveView | null, step: NextStep | nu
 }
 
 /** Returns the second hint if there is no place to look at. */
-export const describeIdleApproach = (world: World, step: NextStep | null): string =>
-  step?.kind === 'wait' ? describeWait(world, step.until).why : t('hints:look.nothing');
+export function describeIdleApproach(game: Game, step: NextStep | null): string {
+  const { world } = game.session.frame();
+  if (step?.kind === 'wait') return describeWait(game, step.until).why;
+  return isWrappingUp(world) ? describePlace(world, { type: 'closeIncident' }) : t('hints:look.nothing');
+}

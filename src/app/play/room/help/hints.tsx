@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import { canPlanHelp, getClues, hidesCauses, type ObjectiveView } from '#session';
@@ -34,11 +34,6 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
   const step = useNextStep(game, needsStep);
   const tools = useStore(getToolStore(game));
   const { hints = [], title = view?.id } = (view && text?.objectives[view.id]) ?? {};
-  const list = useRef<HTMLOListElement>(null);
-  const hasStep = step !== null;
-  useEffect(() => {
-    if (hasStep || !needsStep) list.current?.children[count - 1]?.scrollIntoView({ block: 'nearest' });
-  }, [count, hasStep, needsStep]);
   const isRetreat = step?.kind === 'undo' || step?.kind === 'restart';
   // In a lab, there is no point in a clue to work that cannot be finished.
   if (isRetreat && !hidesCauses(session))
@@ -60,7 +55,7 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
       return isAuthored ? (
         authored
       ) : (
-        <Sentence text={describeApproach(world, clues, tools) ?? describeIdleApproach(world, known)} />
+        <Sentence text={describeApproach(world, clues, tools) ?? describeIdleApproach(game, known)} />
       );
     const symptoms = describeClue(world, clues);
     return (
@@ -72,13 +67,12 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
   };
   return (
     <ol
-      ref={list}
       className="hint-list"
       aria-label={title ? t('room:objectives.hintsFor', { objective: title }) : t('title')}
     >
       <GlossaryScope texts={hints.flat()}>
         {stageNames.slice(0, count).map((name, index) => (
-          <li key={name} className="hint">
+          <li key={name} className="hint" ref={index === count - 1 ? keepInView : undefined}>
             <strong>
               {t('room:objectives.hintStage', { stage: index + 1, all: total })}:{' '}
               {t(`room:objectives.stage.${name}`)}
@@ -89,6 +83,13 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
       </GlossaryScope>
     </ol>
   );
+}
+
+/** Scrolls to the latest hint when it appears, and whenever its content changes its size. */
+function keepInView(hint: HTMLLIElement): () => void {
+  const observer = new ResizeObserver(() => hint.scrollIntoView({ block: 'nearest' }));
+  observer.observe(hint);
+  return () => observer.disconnect();
 }
 
 const Sentence = ({ text }: { readonly text: string }) =>

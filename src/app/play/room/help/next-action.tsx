@@ -47,7 +47,9 @@ function listAnswers(world: World, text: LevelText): readonly string[] {
   const roots = world.goal.incident?.causes.filter(
     ({ role, occurredAt }) => role === 'root' && occurredAt !== null,
   );
-  return (roots ?? []).flatMap(({ id, fixed }) => {
+  // Each of several causes is named with the action that fixes it.
+  const named = roots?.filter(({ fixed }) => roots.length === 1 || fixed.length === 0) ?? [];
+  return named.flatMap(({ id, fixed }) => {
     const { summary, fix } = getCauseText(text, id);
     const isRecovering = fixed.length === 0 && countAllAffectedUsers(world) > 0;
     return summary === null ? fix : [summary, ...(isRecovering ? fix : [])];
@@ -92,7 +94,7 @@ function Action(props: NextActionProps & { readonly step: ActionStep; readonly a
   useEffect(() => {
     if (asked === null) store.set(subject);
   }, [store, asked, subject]);
-  if (revealsRootCause(session.frame().world, step) && !hasSeenAnswerHint(session.level, director.shown()))
+  if (revealsRootCause(session, step) && !hasSeenAnswerHint(session.level, director.shown()))
     return <WithheldAnswer game={game} />;
   if (asked !== null && asked !== subject && step.purpose.kind !== 'close')
     return (
@@ -141,7 +143,7 @@ function Directions({ game, step }: { readonly game: Game; readonly step: Action
 
 function Wait({ game, until }: { readonly game: Game; readonly until: number | null }) {
   const { t } = useTranslation('hints');
-  const { goal } = describeWait(game.session.frame().world, until);
+  const { goal } = describeWait(game, until);
   const offer = findSkipOffer(game, until);
   return (
     <>

@@ -1,7 +1,8 @@
-import { describeCommand, describeMissingPart, describeReason } from '#content';
+import { describeCommand, describeReason } from '#content';
 import { i18n, t, translate } from '#i18n';
-import { hidesCauses, type Obstacle, type Retreat, type ReturnPoint } from '#session';
+import { hidesCauses, type Obstacle, type Retreat, type ReturnPoint, type RiskArea } from '#session';
 import type { Game } from '../../../game/game.ts';
+import { describeSymptom } from '../../../game/help/symptom-text.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { formatSimulatedClock } from '../clock-text.ts';
 
@@ -20,9 +21,9 @@ function describeObstacle({ session }: Game, obstacle: Obstacle): string {
     objective: text?.objectives[obstacle.objective]?.title ?? obstacle.objective,
   });
   const { part } = obstacle;
-  return part === undefined || part.code === 'risk'
-    ? unmet
-    : `${unmet} ${describeMissingPart(part, translate)}`;
+  if (part === undefined) return unmet;
+  const risk = { kind: 'redundancy', area: part.params['reasons'] as RiskArea } as const;
+  return `${unmet} ${describeSymptom(session.frame().world, part.code === 'risk' ? { kind: 'risk', risk } : { kind: 'missing', part })}`;
 }
 
 /** Returns the label of the button that returns to a point. */

@@ -57,8 +57,10 @@ function CurrentObjective(props: {
   const { steps, progress } = view;
   const next = steps.find(({ isDone }) => !isDone);
   const hasSteps = steps.length > 0;
-  const done = hasSteps ? steps.filter(({ isDone }) => isDone).length : progress.done;
   const wanted = hasSteps ? steps.length : progress.wanted;
+  const counted = hasSteps ? steps.filter(({ isDone }) => isDone).length : progress.done;
+  // A step that was done with a wrong value is not complete.
+  const done = counted === wanted && view.missing.length > 0 ? wanted - 1 : counted;
   const { state = 'offered', stepsDone = 0, steps: stepCount = 0 } = view.colleague ?? {};
   const status = state === 'offered' ? '' : t(`colleague.${state}`, { done: stepsDone, wanted: stepCount });
   const detail =
