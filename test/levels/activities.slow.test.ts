@@ -4,7 +4,7 @@ import { canPlayInTeams, getLabActivity, toLabFlags } from '#classroom';
 import { createWorld, validateCommand } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { getLevelActivity, levelActivities, START_REAL_TIME, toChallengeId } from '#session';
-import { getRunPermissions, type ModeId } from '../../src/app/game/modes.ts';
+import { getPermissions, getRunPermissions, type ModeId } from '../../src/app/game/modes.ts';
 import { getYearLevel, LAW_FIRM } from '../support/years.ts';
 
 const builtIn = await Promise.all(levelIndex.map(({ id }) => loadLevel(id)));
@@ -49,5 +49,6 @@ it('allows a year no more in a class or at a watched desk than in its own mode',
   const own = listAllowed('year', year);
   expect(listAllowed('class', year)).toEqual(own);
   expect(own).toEqual(expect.arrayContaining(listAllowed('watch', year)));
-  expect(listAllowed('class', year)).not.toContain('hints');
+  expect(getPermissions('class').coach).toBe(true);
+  expect(listAllowed('class', year)).not.toContain('coach');
 });
