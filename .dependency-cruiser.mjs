@@ -52,7 +52,7 @@ export const FOLDERS = {
     npm: ['yaml', 'fflate'],
   },
   released: { imports: ['session', 'domain', 'kernel'], types: ['levels', 'exam'], npm: [] },
-  content: { imports: [], types: ['domain', 'domain/selectors', 'i18n'], npm: [] },
+  content: { imports: [], types: ['domain', 'domain/selectors', 'session', 'i18n'], npm: [] },
   i18n: { imports: ['kernel/time'], types: [], npm: ['i18next'] },
   ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components', 'dequal'] },
   consoles: {

@@ -18,7 +18,7 @@ const JOURNEYS = [
 
 const EARLIER_SAVES = ['released/{migrations,saves,user-data,scorm}', 'released/upgrade'];
 const SCORING = [
-  'levels/{verdicts,reviewed-runs,written-plan,debrief-findings}',
+  'levels/{verdicts,reviewed-runs,written-plan,*findings}',
   'properties/{*-laws,harmless-extras,debrief,statements}',
   'modes/wrap-up',
 ];
@@ -44,7 +44,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
       'released/{user-data,scorm}',
       'e2e/{bad-storage,study-plan,upgrade}',
     ],
-    'src/{domain/run,session/scoring,session/counterfactual}': [...SCORING, 'unit/{domain/run,session}/*'],
+    'src/{domain/run,session/{scoring,counterfactual,findings}}': [...SCORING, 'unit/{domain/run,session}/*'],
     'src/server/lti': ['unit/server/*{lti,lms}*', 'e2e/lti*'],
     'src/{server,classroom,api,schema}': [...SERVER, 'released/earlier-servers', 'modes/*'],
     'src/{lms,app/lms}': ['unit/lms/*', 'released/scorm', 'e2e/lms*', 'modes/*'],

@@ -2,7 +2,6 @@ import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
 import { type LoadError, loadLevel, readYamlFile } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
-import type { ScoreReport } from '#domain';
 import { WRAP_UP_MS } from '#domain/selectors';
 import { err, exhaust, ok, type Result } from '#kernel';
 import {
@@ -28,6 +27,7 @@ import {
   type Session,
 } from '#session';
 import { withProductVersion } from '#version';
+import { formatFindingLines, reportFindings } from './finding-report.ts';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
 import {
@@ -102,11 +102,10 @@ function playSession(start: Session, options: PlayOptions, output: Output): numb
   const { session, refused, help } = played;
   if (!writeSave(session)) return exitCodes.badInput;
   const report = session.report();
-  if (json)
-    output.line(JSON.stringify(toJson(played, { ...report, ...exhaust(analyzeRunStepwise(session)) })));
+  if (json) output.line(JSON.stringify(toJson(played, exhaust(analyzeRunStepwise(session)))));
   else {
     printResult(output, session);
-    printAnalysis(output, exhaust(analyzeRunStepwise(session)));
+    printAnalysis(output, session, exhaust(analyzeRunStepwise(session)));
     printRejections(output, refused);
     if (help)
       output.line(
@@ -189,13 +188,15 @@ function asStep(step: unknown): unknown {
   return isCommand ? { do: step } : step;
 }
 
-function toJson({ session, help }: PlayedRun, report: ScoreReport & RunAnalysis): unknown {
+function toJson({ session, help }: PlayedRun, analysis: RunAnalysis): unknown {
+  const report = { ...session.report(), ...analysis };
   const { world } = session.frame();
   return {
     outcome: report.outcome,
     seed: report.seed,
     hash: session.hash(),
     report,
+    findings: reportFindings(session, analysis),
     events: world.events,
     help,
   };
@@ -227,8 +228,9 @@ function printResult(output: Output, session: Session): void {
   for (const line of lines) output.line(line);
 }
 
-function printAnalysis(output: Output, analysis: RunAnalysis): void {
+function printAnalysis(output: Output, session: Session, analysis: RunAnalysis): void {
   const lines = [
+    ...formatFindingLines(reportFindings(session, analysis)),
     ...formatMistakeLines(analysis.mistakes),
     ...formatNeedlessChangeLines(analysis.needlessChanges),
     ...formatCounterfactualLines(analysis.spared),

@@ -39,12 +39,13 @@ import {
   type LevelActivity,
   listMailLossCauses,
   type Mistake,
+  type NeedlessChange,
   type Session,
-  type TimedCommand,
 } from '#session';
 
 /** Translates a message that can mark commands, which a report prints as ordinary text. */
-const translatePlain: typeof translateEnglish = (key, params) => toPlainText(translateEnglish(key, params));
+export const translatePlain: typeof translateEnglish = (key, params) =>
+  toPlainText(translateEnglish(key, params));
 
 /** Formats elapsed simulated time as `1:02:03`. */
 export function formatElapsedTime(ms: number): string {
@@ -54,7 +55,7 @@ export function formatElapsedTime(ms: number): string {
 }
 
 /** Rounds to whole user-minutes, or to one decimal place below ten. */
-function formatUserMinutes(userMs: number): string {
+export function formatUserMinutes(userMs: number): string {
   const minutes = userMs / 60_000;
   return minutes < 10 ? minutes.toFixed(1) : String(Math.round(minutes));
 }
@@ -104,10 +105,11 @@ function formatAssessmentLines({ assessment }: ScoreReport, session?: Session): 
 }
 
 /** Formats the changes that fixed nothing. Empty if there were none. */
-export function formatNeedlessChangeLines(changes: readonly TimedCommand[]): readonly string[] {
-  const lines = changes.map(
-    ({ at, command }) => `  ${formatElapsedTime(at)}  ${describeCommand(command, translateEnglish)}`,
-  );
+export function formatNeedlessChangeLines(changes: readonly NeedlessChange[]): readonly string[] {
+  const lines = changes.map(({ together = [], ...first }) => {
+    const what = [first, ...together].map(({ command }) => describeCommand(command, translateEnglish));
+    return `  ${formatElapsedTime(first.at)}  ${what.join('; ')}`;
+  });
   return lines.length === 0 ? [] : ['Changes that did not affect the result', ...lines];
 }
 

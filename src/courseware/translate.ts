@@ -18,6 +18,7 @@ export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'debrief',
   'event-reference',
   'events',
+  'hints',
   'incident',
   'level-validation',
   'levels-schema',

@@ -666,7 +666,7 @@ export {
 } from './run/objectives/objective-status.ts';
 export { type ConditionProgress, getConditionProgress, type StepCondition } from './run/progress.ts';
 export { isSettling } from './run/recovery-phase.ts';
-export { listRedundancyWeaknesses } from './run/redundancy-progress.ts';
+export { listRedundancyWeaknesses, listRiskWeaknesses } from './run/redundancy-progress.ts';
 export { type DisplayedRisk, listCurrentRiskReasons, toDisplayedRisks } from './run/risk.ts';
 export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
 export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';

@@ -62,6 +62,7 @@ export type {
   CounterfactualList,
   ExistingWeakness,
   Mistake,
+  NeedlessChange,
   SingleFixCounterfactual,
   TimedCommand,
 } from './counterfactual/counterfactual-types.ts';
@@ -82,6 +83,7 @@ export {
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
 export { EngineError } from './engine-error.ts';
+export { type ExplainedRisk, explainRisks, followsFromDownNode } from './explain-risks.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
 export {
   type FailedPart,
@@ -99,6 +101,9 @@ export {
   type Trial,
 } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
+export type { Finding } from './findings/finding-types.ts';
+export { listFindings } from './findings/list-findings.ts';
+export { findWaiting, listAvoidableOutages } from './findings/lost-time.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
 export {

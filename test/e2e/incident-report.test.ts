@@ -57,6 +57,7 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   await button(page, 'Close incident…').press('Enter');
   const report = page.getByRole('dialog', { name: 'Incident report' });
   await expect.poll(() => report.getByRole('listitem').count()).toBe(2);
+  await report.getByText(/^Report what was wrong before the failure at \d\d:\d\d/).waitFor();
   expect(await findScreenProblems(page, 'incident report', 'dialog')).toEqual([]);
   const { component, cause } = correctReportFor(session);
   await report.getByLabel('Faulty component').selectOption(component);

@@ -64,7 +64,11 @@ it('runs what the trainee starts, and offers to resume after a pause', async () 
   await page.getByText('The clock is paused.').waitFor();
   expect(await skipButton(page).textContent()).toMatch(/^Skip until /);
   await page.getByRole('button', { name: /At risk/ }).press('Enter');
-  await page.getByRole('dialog').getByText('A single failure could cause an outage').first().waitFor();
+  await page
+    .getByRole('dialog')
+    .getByText(/The node NODE1 is down|may not be able to start|no group can fail over/)
+    .first()
+    .waitFor();
   await page.keyboard.press('Escape');
   expect(await findScreenProblems(page, 'paused during work')).toEqual([]);
   await button(page, 'Resume').press('Enter');

@@ -1,3 +1,4 @@
+import { describeProblem } from '#content';
 import { listYearIncidents, type World } from '#domain';
 import {
   countAllAffectedUsers,
@@ -9,9 +10,8 @@ import {
   rows,
   storesOf,
 } from '#domain/selectors';
-import { t } from '#i18n';
+import { t, translate } from '#i18n';
 import { listDamage } from '#session';
-import { describeProblem } from '../game/help/symptom-text.ts';
 import { explainRepair, toProblem } from './repair-text.ts';
 import { formatIncident } from './year-text.ts';
 
@@ -58,7 +58,7 @@ function listDamageFindings(world: World): readonly string[] {
   const damage = listDamage(world, ['breakerTripped', 'deviceOff', ...others]);
   return [
     ...recovery,
-    ...damage.map((problem) => `${describeProblem(problem)} ${explainRepair(world, problem)}`),
+    ...damage.map((problem) => `${describeProblem(problem, translate)} ${explainRepair(world, problem)}`),
   ];
 }
 

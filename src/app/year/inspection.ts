@@ -1,12 +1,11 @@
-import { describeWeaknessFix } from '#content';
+import { describeProblem, describeWeaknessFix } from '#content';
 import { getYear, listWeaknesses, listYearIncidents, type World } from '#domain';
 import { findStock, rows } from '#domain/selectors';
 import { t, translate } from '#i18n';
-import { listOpenRisks, type Session } from '#session';
-import { describeProblem } from '../game/help/symptom-text.ts';
+import { explainRisks, listOpenRisks, type Session } from '#session';
 import { formatSpare } from '../play/rack-room/part-text.ts';
 import type { RiskLine } from '../play/room/risks/risk-list.tsx';
-import { toRiskLine } from '../play/room/risks/risk-text.ts';
+import { toRiskLines } from '../play/room/risks/risk-text.ts';
 import { describeRepair, toProblem } from './repair-text.ts';
 import { formatIncident } from './year-text.ts';
 
@@ -32,10 +31,10 @@ export function listInspectionFindings(session: Session, world: World): readonly
   // A weakness can be the symptom of a failed part, and then its usual fix would be wrong advice.
   const describe = (weakness: (typeof weaknesses)[number]) =>
     failed.length > 0
-      ? describeProblem({ kind: 'weakness', ...weakness })
+      ? describeProblem({ kind: 'weakness', ...weakness }, translate)
       : describeWeaknessFix(weakness, translate);
   return [
-    ...risks.map(toRiskLine),
+    ...toRiskLines(world, explainRisks(session, world, risks)),
     ...failed.map((incident) => ({
       tone: 'alarm' as const,
       text: `${formatIncident(incident)}. ${describeRepair(world, toProblem(incident))}`,

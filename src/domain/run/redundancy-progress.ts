@@ -32,6 +32,10 @@ export const listRedundancyWeaknesses = memoizeByIdentity((world: World): readon
     : listFixableWeaknesses(world).filter(({ weakness }) => reasons.some((one) => one === risks[weakness]));
 });
 
+/** Lists the weaknesses that explain the current risk in one area. */
+export const listRiskWeaknesses = (world: World, area: string): readonly FixableWeakness[] =>
+  listRedundancyWeaknesses(world).filter(({ weakness }) => risks[weakness] === area);
+
 /** Lists the redundancy gaps, with one entry per required fix. */
 const listRedundancyGaps = memoizeByIdentity((world: World): readonly string[] => {
   const found = listRedundancyWeaknesses(world);

@@ -1,6 +1,6 @@
 import type { Session } from '../session-types.ts';
 import { type CounterfactualProgress, computeCounterfactualsStepwise } from './compute-counterfactuals.ts';
-import type { CounterfactualList, Mistake, TimedCommand } from './counterfactual-types.ts';
+import type { CounterfactualList, Mistake, NeedlessChange } from './counterfactual-types.ts';
 import { findMistakesStepwise } from './find-mistakes.ts';
 import { findNeedlessChanges } from './needless-changes.ts';
 import { WorkBudget } from './work-budget.ts';
@@ -12,7 +12,7 @@ const MAX_SEARCH_STEPS = 6000;
 export interface RunAnalysis {
   readonly spared: CounterfactualList;
   readonly mistakes: readonly Mistake[];
-  readonly needlessChanges: readonly TimedCommand[];
+  readonly needlessChanges: readonly NeedlessChange[];
   /** Whether a search reached its limit. Each listed figure is exact, but the lists can be incomplete. */
   readonly isSearchCutShort: boolean;
 }

@@ -43,6 +43,11 @@ export interface TimedCommand {
   readonly at: number;
 }
 
+/** A change that did not affect the result, `together` with the later ones that adjusted or reversed it. */
+export interface NeedlessChange extends TimedCommand {
+  readonly together?: readonly TimedCommand[];
+}
+
 /**
  * An action that added avoidable downtime, an unsafe act, which has a `rule`, or an action that left
  * `weaknesses`. The last two may have cost nothing.

@@ -15,10 +15,11 @@ import {
   lostUserMs,
 } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
+import { haveSameObject } from '../help/same-action.ts';
 import { getReferenceRun } from '../scoring/reference-run.ts';
 import { getOutcome } from '../scoring/score-run.ts';
 import type { Session } from '../session-types.ts';
-import type { Mistake, TimedCommand } from './counterfactual-types.ts';
+import type { Mistake, NeedlessChange, TimedCommand } from './counterfactual-types.ts';
 import { type LogEntry, replayWithout } from './replay-without.ts';
 import { listOwnActions } from './suspect-actions.ts';
 import { WorkBudget } from './work-budget.ts';
@@ -39,13 +40,28 @@ const describeResult = (world: World): string =>
     listMailLosses(world),
   ]);
 
-/** Validation, copies, backups and setting a database aside are good practice, even if they turn out not to be needed. */
+/**
+ * Validation, copies, backups, setting a database aside and starting the Cluster service with `/fixquorum` to look
+ * at the quorum disk are good practice, even if they turn out not to be needed.
+ */
 const isPrecaution = (command: Command): boolean =>
   command.type === 'validateCluster' ||
+  (command.type === 'startClusterService' && /fixquorum/i.test(command.switches ?? '')) ||
   command.type === 'backUpNode' ||
   command.type === 'backUpStores' ||
   (command.type === 'moveDataFile' && /\.(edb|stm)$/i.test(command.path)) ||
   ('copy' in command && command.copy === true);
+
+/** A change and its reversal are one item (F2), because the reversal alone was needed. */
+function groupByObject(entries: readonly LogEntry[]): readonly NeedlessChange[] {
+  const groups: [TimedCommand, ...TimedCommand[]][] = [];
+  for (const { command, at } of entries) {
+    const group = groups.find(([first]) => haveSameObject(first.command, command));
+    if (group === undefined) groups.push([{ command, at }]);
+    else group.push({ command, at });
+  }
+  return groups.map(([first, ...together]) => (together.length === 0 ? first : { ...first, together }));
+}
 
 /**
  * Lists the changes in a completed case that fixed nothing and harmed nothing: without all of them, a replay has
@@ -55,7 +71,7 @@ export function findNeedlessChanges(
   session: Session,
   mistakes: readonly Mistake[],
   budget = new WorkBudget(),
-): readonly TimedCommand[] {
+): readonly NeedlessChange[] {
   const { world } = session.frame();
   if (world.goal.incident === undefined || getOutcome(session) !== 'won') return [];
   const solution = new Set(getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)));
@@ -87,8 +103,5 @@ export function findNeedlessChanges(
   // Without all of those replays, a part of the repair could be reported as needless.
   if (budget.isExhausted()) return [];
   // A change may have been needless only together with one that is no longer listed.
-  return (rest.length < needless.length ? selectNeedless(rest) : rest).map(({ command, at }) => ({
-    command,
-    at,
-  }));
+  return groupByObject(rest.length < needless.length ? selectNeedless(rest) : rest);
 }

@@ -1,16 +1,15 @@
 // Decides what the first two hints say (H5). In a case or a year, it reads only what the trainee can see (H6).
 import { type Command, findOpenChange, type PortId, type ServiceId, type World } from '#domain';
 import {
-  listClusterNodes,
   listNeglectedServices,
   listRedundancyWeaknesses,
   listScoredServices,
   type MissingPart,
-  nodeState,
 } from '#domain/selectors';
+import { type ExplainedRisk, explainRisks } from '../explain-risks.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { ObjectiveView } from '../objective-tracker.ts';
-import { listOpenRisks, type OpenRisk } from '../open-risks.ts';
+import { listOpenRisks } from '../open-risks.ts';
 import {
   isSameProblem,
   listDamage,
@@ -37,7 +36,7 @@ export type Symptom =
       readonly isNeglected: boolean;
     }
   | { readonly kind: 'problem'; readonly problem: Problem }
-  | { readonly kind: 'risk'; readonly risk: OpenRisk }
+  | { readonly kind: 'risk'; readonly risk: ExplainedRisk }
   | { readonly kind: 'missing'; readonly part: MissingPart }
   /** A cable occupies a port from which the solution's cable leads to `wanted`. */
   | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
@@ -64,17 +63,8 @@ function findOutage(world: World): readonly Symptom[] {
   return [{ kind: 'outage', service, users: outage.users, isNeglected: neglected.length > 0 }];
 }
 
-/** Lists the open risks. A node that is down explains the risks that follow from it (F5). */
-function listRiskSymptoms(session: Session, world: World): readonly Symptom[] {
-  const risks = listOpenRisks(session, world);
-  const down =
-    risks.length === 0 ? [] : listClusterNodes(world).filter(({ id }) => nodeState(world, id) === 'Down');
-  const named = risks.filter(({ kind }) => kind !== 'redundancy');
-  return [...down.map(({ name }) => ({ kind: 'node', name }) as const), ...named, ...risks].map((risk) => ({
-    kind: 'risk',
-    risk,
-  }));
-}
+const listRiskSymptoms = (session: Session, world: World): readonly Symptom[] =>
+  explainRisks(session, world, listOpenRisks(session, world)).map((risk) => ({ kind: 'risk', risk }));
 
 /** Lists what an objective lacks. Missing redundancy is explained by the failures and weaknesses behind it. */
 export function listOpenSymptoms(world: World, { missing }: ObjectiveView): readonly Symptom[] {

@@ -3,10 +3,11 @@ import { fullDisclosure } from '#cluster-view';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { minutes, ms } from '#kernel';
 import { layoutOffice } from '#rack/model';
-import { createSession, getNextStep, listOpenRisks, returnTo } from '#session';
+import { createSession, explainRisks, getNextStep, listOpenRisks, returnTo } from '#session';
 import { findOutdatedMessages } from '../../../src/app/game/pager/outdated-messages.ts';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { buildOfficeView, describeOffice, listDesks } from '../../../src/app/play/office/office-view.ts';
+import { formatRisk, toRiskLines } from '../../../src/app/play/room/risks/risk-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { startBackupTemplate } from '../../support/backup-template.ts';
 
@@ -56,6 +57,22 @@ describe('the open risks (S1)', () => {
     while (run.world().events.at(-1)?.type !== 'volume.nearlyFull')
       run.session.advanceTo(run.session.nextEventAt() ?? expect.fail());
     expect(listKinds()).toEqual(['backup', 'diskSpace']);
+  });
+
+  it('name a node that is down instead of what follows from it, and the weakness behind the rest (F5)', () => {
+    const { session, world } = start('03-one-road-too-few');
+    session.submit({ type: 'holdPowerButton', device: 'NODE2' });
+    session.advanceTo(minutes(1));
+    const risks = explainRisks(session, world(), listOpenRisks(session, world()));
+    expect(risks.map(formatRisk)).toEqual(['NODE2 is down', 'no redundant network']);
+    expect(toRiskLines(world(), risks)[1]?.text).toMatch(/“Public” network carries no heartbeats/);
+  });
+
+  it('name only the exposed service in a case (F5)', () => {
+    const { session, world } = start('06-somebody-elses-cluster');
+    const lines = toRiskLines(world(), explainRisks(session, world(), listOpenRisks(session, world())));
+    expect(lines[0]?.text).toBe('If the active node fails, EVS1 may not be able to start on another node.');
+    expect(lines.map(({ text }) => text).join()).not.toMatch(/NODE2|ARRAY1|Public/);
   });
 
   it('include a domain controller that is off', () => {

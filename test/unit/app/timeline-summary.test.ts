@@ -35,6 +35,14 @@ const outage = (from: number, to: number, users: number, kind: Outage['kind']): 
 
 const analyze = (session: Session) => analyzeCase(session.level, session.frame().world, null);
 
+it('does not say that an outage affected 0 users when they had only part of their service', () => {
+  const periods = sumOutages([{ ...outage(0, 30, 0, 'repair'), counted: 150 }]);
+  expect(periods).toMatchObject([{ users: 0, counted: 150 }]);
+  expect(describeOutages(periods, true)).toMatch(
+    /^All users could connect, but their service was incomplete for 30/,
+  );
+});
+
 describe('the outages on the timeline', () => {
   const outages = [
     outage(0, 10, 300, 'diagnosis'),

@@ -20,7 +20,7 @@ it('does not say "some" if every mailbox is empty at the end', () => {
     world,
     report: session.report(),
     titleOf: String,
-    unfixedCauses: [],
+    nameCause: String,
   });
   expect(service?.detail).toBe('All users can connect, but their mailboxes are empty.');
 });
@@ -29,8 +29,8 @@ it('mentions a later failure that did not have to be repaired', () => {
   const session = createSession({ level: getBuiltInLevel('28-the-red-light'), seed: 4 });
   runScript(session, session.level.reference, session.level.setup.deadlineMs + minutes(1));
   const run = { session, world: session.frame().world, report: session.report() };
-  expect(listAnswers({ ...run, titleOf: String, unfixedCauses: [] }).at(-1)).toMatchObject({
+  expect(listAnswers({ ...run, titleOf: String, nameCause: String }).at(-1)).toMatchObject({
     limit: 'gold',
-    detail: 'The required repairs are done, but an optional one remains.',
+    detail: 'The required repairs are done. Optional, and still open: hang',
   });
 });

@@ -114,6 +114,15 @@ describe('play', () => {
     );
   });
 
+  it('lists the findings of a run as text and as JSON', async () => {
+    const commands = file('power.yaml', '- { wait: 1m, do: { type: holdPowerButton, device: NODE1 } }');
+    const args = ['play', '02-two-of-everything', '--commands', commands];
+    const { findings } = JSON.parse((await sim(...args, '--json')).out);
+    const text = expect.stringContaining('You cut the power to NODE1');
+    expect(findings).toContainEqual({ id: 'unsafe.powerCut', at: 60_000, text });
+    expect((await sim(...args)).out).toContain(`Findings\n  ${findings[0].id}: ${findings[0].text}\n`);
+  });
+
   it('rejects --help-from for a level that has no steps to follow', async () => {
     const { code, errors } = await sim('play', SMALL_CHALLENGE, '--help-from', '0s');
     expect([code, errors]).toEqual([2, expect.stringContaining('Use --help-from with a lab or case')]);

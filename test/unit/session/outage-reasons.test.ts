@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Command } from '#domain';
 import type { CompiledScriptStep } from '#levels';
 import {
   computeCounterfactuals,
@@ -50,6 +51,19 @@ it('does not call it needless to set a damaged database aside before a restore',
     session.frame().world.events.filter(({ type, at }) => type === 'command.refused' && at >= 0),
   ).toEqual([]);
   expect([session.report().medal, findNeedlessChanges(session, [])]).toEqual(['gold', []]);
+});
+
+const now = (command: Command) => ({ name: '', waitMs: 0, patienceMs: 0, untilObjective: null, command });
+
+it('lists a change and its reversal as one item (F2)', () => {
+  const [pause, resume] = [
+    { type: 'pauseNode', node: 'NODE1' },
+    { type: 'resumeNode', node: 'NODE1' },
+  ] as const;
+  const session = play('40-comes-and-goes', 12, (reference) => [now(pause), now(resume), ...reference]);
+  expect(findNeedlessChanges(session, [])).toEqual([
+    { at: 0, command: pause, together: [{ at: 0, command: resume }] },
+  ]);
 });
 
 it('does not promise to avoid a fault that follows the active node', () => {

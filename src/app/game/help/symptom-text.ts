@@ -1,33 +1,14 @@
-import { describeMissingPart, formatPortLabel, localizeEnumValue } from '#content';
-import type { FaultKind, PortId, World } from '#domain';
+import { describeMissingPart, describeProblem, formatPortLabel } from '#content';
+import type { PortId, World } from '#domain';
 import { findCableAtPort, listScoredServices } from '#domain/selectors';
-import { type Resources, t, translate } from '#i18n';
-import type { OpenRisk, Problem, Symptom } from '#session';
+import { t, translate } from '#i18n';
+import type { ExplainedRisk, Symptom } from '#session';
 
-type DescribedFault = Extract<FaultKind, keyof Resources['hints']['fault']>;
-
-function describeFault({ faultKind, target, hit }: Extract<Problem, { readonly kind: 'fault' }>): string {
-  const values = {
-    subject: formatPortLabel(hit, translate),
-    fault: localizeEnumValue('faultKind', faultKind, translate),
-  };
-  if (faultKind in t('hints:fault', { returnObjects: true }))
-    return t(`hints:fault.${faultKind as DescribedFault}`, values);
-  return t(target.kind === 'cluster' ? 'hints:clusterFault' : 'hints:otherFault', values);
-}
-
-/** Says what is wrong now and what follows from it, as in "NODE2 is paused, so no group can fail over to it." */
-export function describeProblem(problem: Problem): string {
-  if (problem.kind === 'fault') return describeFault(problem);
-  const subject = formatPortLabel(problem.subject, translate);
-  if (problem.kind === 'damage') return t(`hints:damage.${problem.damage}`, { subject });
-  return problem.deviation === undefined
-    ? t(`hints:weakness.${problem.weakness}`, { subject })
-    : describeMissingPart(problem.deviation, translate);
-}
-
-function describeRisk(world: World, risk: OpenRisk): string {
-  if (risk.kind !== 'redundancy') return t(`room:risks.long.${risk.kind}`, risk);
+/** Says what one more failure would do, and why if the level shows its causes. */
+export function describeRisk(world: World, risk: ExplainedRisk): string {
+  if (risk.kind !== 'redundancy') return t(`room:risks.long.${risk.kind}`, { name: risk.name });
+  if (risk.causes.length > 0)
+    return risk.causes.map((one) => describeProblem({ kind: 'weakness', ...one }, translate)).join(' ');
   const services = listScoredServices(world).map(({ name }) => name);
   return t(`hints:risk.${risk.area}`, { services: services.join(', ') || t('hints:anyGroup') });
 }
@@ -43,7 +24,7 @@ function describeMisplacedCable(world: World, port: PortId, wanted: PortId): str
 }
 
 export function describeSymptom(world: World, symptom: Symptom): string {
-  if (symptom.kind === 'problem') return describeProblem(symptom.problem);
+  if (symptom.kind === 'problem') return describeProblem(symptom.problem, translate);
   if (symptom.kind === 'missing') return describeMissingPart(symptom.part, translate);
   if (symptom.kind === 'risk') return describeRisk(world, symptom.risk);
   if (symptom.kind === 'misplaced') return describeMisplacedCable(world, symptom.port, symptom.wanted);

@@ -52,7 +52,7 @@ interface Props {
 /** Shows which weaknesses added downtime, and how much downtime there would have been without them. */
 export function AvoidableDowntimeCard(props: Props) {
   const { t } = useTranslation('debrief');
-  const list = props.search.kind === 'found' ? props.search.list : [];
+  const list = props.search.kind === 'found' ? props.search.spared : [];
   const singles = list.filter((one) => one.weakness !== 'all');
   const all = list.find((one) => one.weakness === 'all');
   if (all === undefined) return null;

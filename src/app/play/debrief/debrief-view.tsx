@@ -87,9 +87,8 @@ function LabDebrief(props: DebriefViewProps) {
   const replays = useBackgroundReplays(session);
   const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
   const { reference } = replays;
-  const unfixedCauses = (findings ?? [])
-    .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
-    .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
+  const nameCause = (id: string) =>
+    findings?.flatMap((one) => (one.cause.id === id ? formatCauseName(one) : []))[0] ?? id;
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
@@ -141,7 +140,7 @@ function LabDebrief(props: DebriefViewProps) {
             <div className="debrief-summary">
               <LessonSummary {...review} />
               <Verdict
-                run={{ session, world, report, titleOf, unfixedCauses }}
+                run={{ session, world, report, titleOf, nameCause }}
                 search={replays.search}
                 onShow={showOnTimeline}
                 onRetry={isSolo ? resumeFrom : undefined}

@@ -3,7 +3,6 @@ import type { CommandLogEntry } from '#kernel';
 import {
   type ApproachComparison,
   analyzeRunStepwise,
-  type CounterfactualList,
   compareSolutionToAlternatives,
   createSession,
   findClosestMistake,
@@ -36,7 +35,7 @@ export interface ReplayRequest {
 export type ReplayWorkerMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceTimeline }
   | { readonly kind: 'progress'; readonly share: number }
-  | ({ readonly kind: 'found'; readonly list: CounterfactualList } & Omit<RunAnalysis, 'spared'>)
+  | ({ readonly kind: 'found' } & RunAnalysis)
   /** The save could not be replayed. */
   | { readonly kind: 'failed' };
 
@@ -77,8 +76,7 @@ function runReplays({ save }: ReplayRequest): void {
   const search = analyzeRunStepwise(opened.value);
   let step = search.next();
   for (; step.done !== true; step = search.next()) send({ kind: 'progress', share: step.value });
-  const { spared, ...found } = step.value;
-  send({ kind: 'found', list: spared, ...found });
+  send({ kind: 'found', ...step.value });
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<ReplayRequest>) => runReplays(data));

@@ -14,6 +14,7 @@ import {
   findClosedLogGap,
   findFutileMove,
   findVersionMismatch,
+  findWaiting,
   listMailLossCauses,
   type Mistake,
   type Session,
@@ -28,7 +29,7 @@ import { formatSimulatedClock } from '../room/clock-text.ts';
 import { listProcessNotes } from './process-notes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
-import { describeWaiting } from './verdict-text.ts';
+import { formatFinding } from './verdict-text.ts';
 import './avoidable-downtime.css';
 import './case-cards.css';
 
@@ -113,8 +114,10 @@ export function MistakesCard(props: Props) {
         <>
           <h3>{t('mistakes.needless')}</h3>
           <ul className="case-steps">
-            {needlessChanges.map(({ command, at }) => (
-              <li key={`${at} ${JSON.stringify(command)}`}>{describeCommand(command, translate)}</li>
+            {needlessChanges.map(({ together = [], ...first }) => (
+              <li key={`${first.at} ${JSON.stringify(first.command)}`}>
+                {[first, ...together].map(({ command }) => describeCommand(command, translate)).join('; ')}
+              </li>
             ))}
           </ul>
         </>
@@ -163,7 +166,8 @@ function ProcessNotes({
   const unprotected =
     gap && t('mistakes.unprotected', { subject: gap.subject, time: formatSimulatedClock(world, gap.at) });
   const isUnexplained = isOverPar(report) && !explainsExcessDowntime(costliest, report);
-  const slow = isUnexplained ? describeWaiting({ session, report, world }) : null;
+  const waiting = isUnexplained ? findWaiting(session, report) : null;
+  const slow = waiting && formatFinding(waiting, { world, titleOf: String, nameCause: String });
   return listProcessNotes(world)
     .concat(unprotected ?? [], slow ?? [])
     .map((note) => <p key={note}>{note}</p>);

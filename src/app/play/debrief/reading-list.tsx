@@ -19,7 +19,7 @@ export function ReadingList({
   const { t } = useTranslation('handbook');
   const [page, setPage] = useState<LinkTarget | null>(null);
   const ids = useMemo(() => {
-    const found = 'list' in search ? search.list : [];
+    const found = 'spared' in search ? search.spared : [];
     const costly = found.flatMap((one) => (one.weakness === 'all' ? one.parts : [one]));
     return recommendPagesForRun(
       world,

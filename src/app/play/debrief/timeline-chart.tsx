@@ -144,14 +144,16 @@ function OutageBand(props: {
   const { t } = useTranslation('debrief');
   const { own, reference } = props;
   const { timeToX, width, remPx } = props.scale;
-  const maxUsers = Math.max(1, ...[...own, ...reference].map(({ users }) => users));
+  const all = [...own, ...reference];
+  const maxUsers = Math.max(1, ...all.map(({ users, counted = users }) => counted));
+  const isWeighted = all.every(({ users }) => users < maxUsers) && all.length > 0;
   const [top, base] = [1.3 * remPx, TIMELINE_HEIGHTS.band * remPx];
   const draw = (periods: readonly Outage[]) =>
     periods
-      .map(({ fromMs, toMs, users }, index) => {
+      .map(({ fromMs, toMs, users, counted = users }, index) => {
         const start = periods[index - 1]?.toMs === fromMs ? '' : `M${timeToX(fromMs)} ${base}`;
         const end = periods[index + 1]?.fromMs === toMs ? '' : `V${base}`;
-        return `${start} V${base - (users / maxUsers) * (base - top)} H${timeToX(toMs)} ${end}`;
+        return `${start} V${base - (counted / maxUsers) * (base - top)} H${timeToX(toMs)} ${end}`;
       })
       .join(' ');
   return (
@@ -161,7 +163,7 @@ function OutageBand(props: {
       <path d={draw(own)} className="timeline-outage" />
       <path d={draw(reference)} className="timeline-reference" />
       <text x={6} y={top - 5} className="timeline-users">
-        {t('timeline.scale', { users: formatNumber(maxUsers) })}
+        {t(isWeighted ? 'timeline.weightedScale' : 'timeline.scale', { users: formatNumber(maxUsers, 0) })}
       </text>
     </g>
   );

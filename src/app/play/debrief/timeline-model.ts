@@ -37,6 +37,8 @@ export interface Outage {
   readonly fromMs: number;
   readonly toMs: number;
   readonly users: number;
+  /** The weighted user count, if some users lost only part of their service. */
+  readonly counted?: number;
   readonly kind: DowntimeKind;
 }
 
@@ -150,7 +152,13 @@ export function findLatestMark(marks: readonly TimelineMark[], at: number): Time
 export function listOutages(world: World): readonly Outage[] {
   const open = Object.values(world.ledger.open).map((outage) => ({ ...outage, to: world.now }));
   return [...world.ledger.entries, ...open]
-    .map(({ from, to, users, kind }) => ({ fromMs: from, toMs: to, users, kind }))
+    .map(({ from, to, users, counted, kind }) => ({
+      fromMs: from,
+      toMs: to,
+      users,
+      kind,
+      ...(counted !== undefined && { counted }),
+    }))
     .filter((outage) => outage.toMs > outage.fromMs)
     .toSorted((a, b) => a.fromMs - b.fromMs);
 }
@@ -169,9 +177,16 @@ export function sumOutages(outages: readonly Outage[]): readonly Outage[] {
     current = [...current, ...(startingAt.get(fromMs) ?? [])].filter(({ toMs }) => toMs > fromMs);
     const [largest] = current.toSorted((a, b) => b.users - a.users);
     const users = countAffectedUsersAt(current, fromMs);
+    const counted = current.reduce((sum, one) => sum + (one.counted ?? one.users), 0);
     return largest === undefined
       ? []
-      : { fromMs, toMs: times[index + 1] ?? fromMs, users, kind: largest.kind };
+      : {
+          fromMs,
+          toMs: times[index + 1] ?? fromMs,
+          users,
+          kind: largest.kind,
+          ...(counted > users && { counted }),
+        };
   });
 }
 

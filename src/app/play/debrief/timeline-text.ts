@@ -15,9 +15,12 @@ export function formatRunTime(world: World, at: number, hasSeconds = true): stri
 /** Summarizes the periods from `sumOutages` in one sentence. */
 export function describeOutages(periods: readonly Outage[], hasUsers: boolean): string {
   if (periods.length === 0) return t(hasUsers ? 'debrief:timeline.noOutage' : 'debrief:timeline.noUsers');
+  const duration = formatDuration(periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0));
+  const users = Math.max(...periods.map((period) => period.users));
+  if (users === 0) return t('debrief:timeline.partialService', { duration });
   return t('debrief:timeline.outages', {
     count: periods.filter(({ fromMs }, index) => fromMs !== periods[index - 1]?.toMs).length,
-    duration: formatDuration(periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0)),
-    users: formatNumber(Math.max(...periods.map(({ users }) => users))),
+    duration,
+    users: formatNumber(users),
   });
 }

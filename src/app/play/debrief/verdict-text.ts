@@ -1,34 +1,19 @@
 import { countAllEmptyMailboxes } from '#cluster-view';
-import {
-  describeCommand,
-  describeDomainEvent,
-  describeSafePractice,
-  describeUnsafeAct,
-  describeWeakness,
-  describeWeaknessFix,
-} from '#content';
-import {
-  getMedalLimits,
-  type Medal,
-  type MedalLimits,
-  medalMargins,
-  type ScoreReport,
-  type World,
-} from '#domain';
+import { describeFinding, describeUnsafeAct, describeWeakness, joinFindingText } from '#content';
+import { getMedalLimits, type Medal, type MedalLimits, type ScoreReport, type World } from '#domain';
 import { countScoredUsers, listUnfixedCauses } from '#domain/selectors';
 import { formatNumber, t, translate } from '#i18n';
-import type { CounterfactualList, Mistake, Session } from '#session';
-import { explainsExcessDowntime, findLateRepair, findLogEntry, listMailLossCauses, sumLoss } from '#session';
+import { type Finding, listAvoidableOutages, type Session } from '#session';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 
-/** A finished run, with the names of its objectives and unfixed causes in the trainee's language. */
+/** A finished run, with the names of its objectives and causes in the trainee's language. */
 export interface JudgedRun {
   readonly session: Session;
   readonly world: World;
   readonly report: ScoreReport;
   readonly titleOf: (objective: string) => string;
-  readonly unfixedCauses: readonly { readonly name: string; readonly wasFixed: boolean }[];
+  readonly nameCause: (cause: string) => string;
 }
 
 /** The answer to one of the verdict's four questions. */
@@ -40,22 +25,10 @@ export interface VerdictAnswer {
   readonly detail: string;
 }
 
-/** The one thing to do better. `at` is the time of the action that it refers to, if there is one. */
-export interface Advice {
-  readonly text: string;
-  readonly at?: number;
-}
-
 export const formatUserMinutes = (userMs: number): string => formatNumber(userMs / USER_MS_PER_MINUTE, 0);
 
 const findUnmetObjective = ({ objectives }: ScoreReport) =>
   objectives.find(({ metAtMs }) => metAtMs === null);
-
-/** Lists the avoidable outages if together they exceed the margin for gold. */
-function listAvoidableOutages({ assessment }: ScoreReport) {
-  const avoidable = assessment?.downtime?.avoidable ?? [];
-  return sumLoss(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
-}
 
 type Text = Pick<VerdictAnswer, 'title' | 'detail'>;
 
@@ -115,19 +88,20 @@ function describeSafety({ report }: JudgedRun): Text {
 }
 
 /** Names the first thing that is missing, or returns null if the job is finished. */
-function findOmission({ report, world, titleOf, unfixedCauses }: JudgedRun) {
+function findOmission({ report, world, titleOf, nameCause }: JudgedRun) {
+  const causes = listUnfixedCauses(world).filter(({ id }) => report.unfixedCauses?.includes(id));
   const unmet = findUnmetObjective(report);
   const undone = world.goal.objectives.find(({ id }) => report.assessment?.undoneObjectives.includes(id));
   if (unmet !== undefined) return { kind: 'unmet', name: titleOf(unmet.id) } as const;
-  const unfixed = unfixedCauses.find(({ wasFixed }) => !wasFixed);
-  if (unfixed !== undefined) return { kind: 'unfixed', name: unfixed.name } as const;
-  if (undone !== undefined) return { kind: 'undone', name: titleOf(undone.id), by: undone.lapse } as const;
-  if (unfixedCauses[0] !== undefined) return { kind: 'reverted', name: unfixedCauses[0].name } as const;
+  const unfixed = causes.find(({ fixedAt }) => fixedAt === null);
+  if (unfixed !== undefined) return { kind: 'unfixed', name: nameCause(unfixed.id) } as const;
+  if (undone !== undefined) return { kind: 'undone', name: titleOf(undone.id) } as const;
+  if (causes[0] !== undefined) return { kind: 'reverted', name: nameCause(causes[0].id) } as const;
   const [weakness, ...others] = report.assessment?.weaknesses ?? [];
   if (weakness === undefined) return null;
   const first = describeWeakness(weakness, translate);
   const name = others.length === 0 ? first : t('debrief:verdict.job.andMore', { first, more: others.length });
-  return { kind: 'weakness', name, weakness } as const;
+  return { kind: 'weakness', name } as const;
 }
 
 function describeCompleteness(run: JudgedRun): Text {
@@ -137,9 +111,15 @@ function describeCompleteness(run: JudgedRun): Text {
       title: t('debrief:verdict.job.unfinished'),
       detail: t(`debrief:verdict.job.${omission.kind}`, omission),
     };
-  const repairs = listUnfixedCauses(run.world).length === 0 ? 'causesFixed' : 'optionalRepairOpen';
-  const key = run.report.unfixedCauses === undefined ? 'objectivesMet' : repairs;
-  return { title: t('debrief:verdict.job.finished'), detail: t(`debrief:verdict.job.${key}`) };
+  const [optional] = listUnfixedCauses(run.world);
+  const key = run.report.unfixedCauses === undefined ? 'objectivesMet' : 'causesFixed';
+  return {
+    title: t('debrief:verdict.job.finished'),
+    detail:
+      optional === undefined
+        ? t(`debrief:verdict.job.${key}`)
+        : t('debrief:verdict.job.optionalRepairOpen', { name: run.nameCause(optional.id) }),
+  };
 }
 
 /** Whether the run completed a level that ends before any users connect, so that downtime is meaningless. */
@@ -165,111 +145,15 @@ export function listAnswers(run: JudgedRun): readonly VerdictAnswer[] {
   ];
 }
 
-function aboutCommand({ session, world }: JudgedRun, seq: number, advice: string): Advice {
-  const entry = findLogEntry(session, seq);
-  if (entry === undefined) return { text: advice };
-  const action = {
-    time: formatSimulatedClock(world, entry.at),
-    action: describeCommand(entry.command, translate),
-  };
-  return { text: `${t('debrief:verdict.advice.action', action)} ${advice}`, at: entry.at };
-}
-
-function adviseOnConduct(run: JudgedRun): Advice | null {
-  const { session, report } = run;
-  const [loss] = report.dataLoss ? listMailLossCauses(session) : [];
-  if (loss !== undefined) return { text: t(`debrief:mistakes.lossCause.${loss.kind}`), at: loss.at };
-  const act = report.assessment?.unsafeActs[0];
-  if (act !== undefined) {
-    const command = findLogEntry(session, act.seq)?.command;
-    return aboutCommand(run, act.seq, describeSafePractice({ ...act, command }, translate));
-  }
-  return report.dataLoss ? { text: t('debrief:verdict.advice.recoverMail') } : null;
-}
-
-/** Addresses the reason that the level failed. An action is the reason only if it lost mail that had to be recovered. */
-function adviseOnFailure(run: JudgedRun): Advice {
-  const unmet = run.world.goal.objectives.find(({ metAt }) => metAt === null);
-  if (unmet === undefined) return { text: t('debrief:verdict.advice.restoreService') };
-  const loss = unmet.predicate.kind === 'mailRecovered' && run.report.dataLoss ? adviseOnConduct(run) : null;
-  return loss ?? { text: t('debrief:verdict.advice.unmet') };
-}
-
-/** The results of the replays, which arrive after the rest of the debrief. */
-interface ReplayFindings {
-  readonly mistakes: readonly Mistake[];
-  readonly list: CounterfactualList;
-}
-
-/** Says why users waited for the trainee, if that accounts for most of a completed run's downtime above par. */
-export function describeWaiting({
-  session,
-  report,
-  world,
-}: Pick<JudgedRun, 'session' | 'report' | 'world'>): string | null {
-  const waiting = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
-  const excess = report.lostUserMs - (report.floorUserMs ?? 0);
-  if (waiting <= excess / 2 || report.outcome === 'lost') return null;
-  const late = findLateRepair(session);
-  if (late !== undefined) {
-    const time = formatSimulatedClock(world, late.nextFaultAt);
-    return t('debrief:verdict.advice.lateRepair', {
-      fault: describeDomainEvent(late.fault, translate),
-      time,
-    });
-  }
-  const key = world.goal.incident === undefined ? 'slow' : 'waiting';
-  return t(`debrief:verdict.advice.${key}`, { minutes: formatUserMinutes(waiting) });
-}
-
-function adviseOnIncident(run: JudgedRun, findings: ReplayFindings): Advice {
-  const { session, report } = run;
-  const [mistake] = findings.mistakes;
-  const seq =
-    session.log().find(({ at, command }) => at === mistake?.at && command.type === mistake.command.type)
-      ?.seq ?? 0;
-  if (explainsExcessDowntime(mistake, report))
-    return aboutCommand(run, seq, t('debrief:verdict.advice.prolonged'));
-  const all = findings.list.find((one) => one.weakness === 'all');
-  const [weakness] = all?.parts ?? [];
-  if (weakness !== undefined) {
-    const what = describeWeakness(weakness, translate);
-    return {
-      text: t('debrief:verdict.advice.weakness', { weakness: what }),
-      at: Math.max(0, weakness.outage - 1),
-    };
-  }
-  return { text: describeWaiting(run) ?? t('debrief:verdict.advice.compare') };
-}
-
-/**
- * Returns the advice that would help the most, or null if the run earned gold. It is `pending` if it depends on
- * replays that have not finished.
- */
-export function findAdvice(run: JudgedRun, findings: ReplayFindings | null): Advice | 'pending' | null {
-  const { report } = run;
-  if (report.medal === 'gold') return null;
-  const omission = findOmission(run);
-  const [outage] = listAvoidableOutages(report);
-  if (report.outcome === 'lost') return adviseOnFailure(run);
-  const conduct = adviseOnConduct(run);
-  if (conduct !== null) return conduct;
-  if (omission?.kind === 'undone' && omission.by?.kind === 'command')
-    return aboutCommand(run, omission.by.seq, t('debrief:verdict.advice.undone'));
-  if (omission?.kind === 'undone') return { text: t('debrief:verdict.advice.recurred', omission) };
-  if (omission?.kind === 'weakness')
-    return aboutCommand(run, omission.weakness.seq, describeWeaknessFix(omission.weakness, translate));
-  if (omission !== null) return { text: t(`debrief:verdict.advice.${omission.kind}`, omission) };
-  const incident = report.assessment?.downtime?.incident;
-  const incidentExcess = incident === undefined ? 0 : incident.userMs - incident.parUserMs;
-  if (outage !== undefined && outage.userMs >= incidentExcess) {
-    const key = outage.isOverrun ? 'overrun' : 'needlessOutage';
-    return aboutCommand(
-      run,
-      outage.seq,
-      t(`debrief:verdict.advice.${key}`, { minutes: formatUserMinutes(outage.userMs) }),
-    );
-  }
-  if (report.floorUserMs === null) return null;
-  return findings === null ? 'pending' : adviseOnIncident(run, findings);
+/** Writes a finding for the debrief, whose verdict has already named any unsafe action or weakness. */
+export function formatFinding(finding: Finding, run: Omit<JudgedRun, 'session' | 'report'>): string {
+  const text = describeFinding(finding, {
+    translate,
+    formatTime: (at) => formatSimulatedClock(run.world, at),
+    formatUserMinutes,
+    nameObjective: run.titleOf,
+    nameCause: run.nameCause,
+  });
+  const isNamed = finding.kind === 'unsafeAct' || finding.kind === 'weakness';
+  return joinFindingText(isNamed ? { ...text, fact: '' } : text);
 }

@@ -1,15 +1,15 @@
-import type { ReactNode } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
 import { DAY_MS } from '#kernel';
+import { listFindings } from '#session';
 import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import {
-  type Advice,
-  findAdvice,
+  formatFinding,
   formatUserMinutes,
   type JudgedRun,
   listAnswers,
@@ -30,31 +30,16 @@ interface VerdictProps {
   readonly onRetry: ((at: number) => Promise<void>) | undefined;
 }
 
-/** Shows the four answers and the one thing to do better. */
-export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
+/** Shows the four answers, and the first finding of a run that missed gold. */
+export function Verdict(props: VerdictProps) {
   const { t } = useTranslation('debrief');
+  const { run } = props;
   const { report } = run;
   if (report.assessment === undefined) return <p className="app-notice">{t('verdict.earlierRules')}</p>;
-  const findings = search.kind === 'failed' ? { mistakes: [], list: [] } : search;
-  const advice = findAdvice(run, 'list' in findings ? findings : null);
-  const at = advice === 'pending' ? undefined : advice?.at;
   return (
     <>
       <AnswersCard answers={listAnswers(run)} />
-      {advice !== null && (
-        <AdviceCard advice={advice} isCompleted={report.outcome === 'won'}>
-          {at !== undefined && (
-            <div className="app-row">
-              <ActionButton onPress={() => onShow(at)}>{t('verdict.advice.watch')}</ActionButton>
-              {onRetry !== undefined && at > 0 && (
-                <ActionButton onPress={() => void onRetry(Math.max(0, at - RETRY_LEAD_MS))}>
-                  {t('verdict.advice.retry')}
-                </ActionButton>
-              )}
-            </div>
-          )}
-        </AdviceCard>
-      )}
+      {report.medal !== 'gold' && <AdviceCard {...props} />}
     </>
   );
 }
@@ -143,23 +128,40 @@ function AccountBar(props: {
   );
 }
 
-/** Shows the one thing to do better. `children` are the buttons for the moment that it refers to. */
-function AdviceCard(props: {
-  readonly advice: Advice | 'pending';
-  readonly isCompleted: boolean;
-  readonly children: ReactNode;
-}) {
+const NO_REPLAY_RESULTS = { mistakes: [], spared: [] };
+
+/** Shows the finding that mattered most, with buttons for its moment. */
+function AdviceCard({ run, search, onShow, onRetry }: VerdictProps) {
   const { t } = useTranslation('debrief');
-  const { advice } = props;
+  const { session, report } = run;
+  const replays = search.kind === 'searching' ? null : search;
+  const [finding] = useMemo(
+    () => listFindings(session, replays?.kind === 'failed' ? NO_REPLAY_RESULTS : replays),
+    [session, replays],
+  );
+  if (finding === undefined && report.floorUserMs === null) return null;
+  const at = finding?.at ?? null;
+  const fallback = t(replays === null ? 'spared.searching' : 'verdict.advice.compare');
+  const hasSteps = finding?.kind === 'unfixedCause' || report.outcome === 'lost';
   return (
     <SectionCard
       className="debrief-card verdict-advice"
-      title={t(props.isCompleted ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
+      title={t(report.outcome === 'won' ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
     >
       <p aria-live="polite">
-        {advice === 'pending' ? t('spared.searching') : <CodeText text={advice.text} />}
+        <CodeText text={finding === undefined ? fallback : formatFinding(finding, run)} />
+        {hasSteps && ` ${t('verdict.advice.steps')}`}
       </p>
-      {props.children}
+      {at !== null && (
+        <div className="app-row">
+          <ActionButton onPress={() => onShow(at)}>{t('verdict.advice.watch')}</ActionButton>
+          {onRetry !== undefined && at > 0 && (
+            <ActionButton onPress={() => void onRetry(Math.max(0, at - RETRY_LEAD_MS))}>
+              {t('verdict.advice.retry')}
+            </ActionButton>
+          )}
+        </div>
+      )}
     </SectionCard>
   );
 }

@@ -4,6 +4,7 @@ import type { World } from '#domain';
 import { toDisplayedRisks } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
+import { followsFromDownNode } from '#session';
 import { createPagerMessageSelector, type PagerMessage } from '../../game/pager/pager-messages.ts';
 import { getPagerOptions } from '../../game/pager/pager-options.ts';
 import { useSettings } from '../../platform/services.ts';
@@ -17,7 +18,9 @@ export function usePagerMessages(world: World, level: CompiledLevel): readonly P
     [level, language, managerMuted],
   );
   const second = Math.floor(world.now / 1000);
-  const openRisks = toDisplayedRisks(world, world.ledger.riskReasons);
+  const openRisks = toDisplayedRisks(world, world.ledger.riskReasons).filter(
+    (area) => area !== 'path' || !followsFromDownNode(world, area),
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: calls need updating only once per second
   return useMemo(() => pager({ ...world, openRisks }), [pager, world.events, second, openRisks.join()]);
 }

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { countUsersDown, listUndoneObjectiveIds } from '#domain/selectors';
-import { listHandoverWeaknesses, listOpenRisks } from '#session';
+import { explainRisks, listHandoverWeaknesses, listOpenRisks } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { formatRisk } from '../risks/risk-text.ts';
@@ -11,7 +11,7 @@ export function ClosingWarning({ game, world }: { readonly game: Game; readonly 
   const { t } = useTranslation(['incident', 'debrief', 'room']);
   const isCutOff = useStore(game.isCutOff);
   const [users, weaknesses] = [countUsersDown(world), listHandoverWeaknesses(game.session).length];
-  const risks = listOpenRisks(game.session, world);
+  const risks = explainRisks(game.session, world, listOpenRisks(game.session, world));
   const warnings = [
     ...(!isCutOff && listUndoneObjectiveIds(world).length > 0 ? [t('wrapUp.undone')] : []),
     ...(weaknesses > 0 ? [t('debrief:handover.count', { count: weaknesses })] : []),

@@ -1,15 +1,14 @@
+import type { World } from '#domain';
 import { t } from '#i18n';
-import type { OpenRisk } from '#session';
+import type { ExplainedRisk } from '#session';
+import { describeRisk } from '../../../game/help/symptom-text.ts';
 import type { RiskLine } from './risk-list.tsx';
 
-/** Names a risk in a word or two. */
-export const formatRisk = (risk: OpenRisk): string =>
-  risk.kind === 'redundancy' ? t(`room:play.risk.${risk.area}`) : t(`room:risks.short.${risk.kind}`, risk);
+/** States a risk in a few words, as in "NODE2 is down". */
+export const formatRisk = (risk: ExplainedRisk): string =>
+  risk.kind === 'redundancy'
+    ? t(`values:risk.${risk.area}`)
+    : t(`room:risks.short.${risk.kind}`, { name: risk.name });
 
-export const toRiskLine = (risk: OpenRisk): RiskLine => ({
-  tone: 'warning',
-  text:
-    risk.kind === 'redundancy'
-      ? t('room:risks.long.redundancy', { area: formatRisk(risk) })
-      : t(`room:risks.long.${risk.kind}`, risk),
-});
+export const toRiskLines = (world: World, risks: readonly ExplainedRisk[]): readonly RiskLine[] =>
+  risks.map((risk) => ({ tone: 'warning', text: describeRisk(world, risk) }));

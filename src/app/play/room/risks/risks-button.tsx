@@ -5,7 +5,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { ToneIcon } from '../../../shell/tone.tsx';
 import { RiskList } from './risk-list.tsx';
-import { formatRisk, toRiskLine } from './risk-text.ts';
+import { formatRisk, toRiskLines } from './risk-text.ts';
 import { useOpenRisks } from './use-open-risks.ts';
 
 /** Names the first open risk and opens the list. Without a risk, it shows nothing, and so claims nothing. */
@@ -22,14 +22,18 @@ export function RisksButton({ game }: { readonly game: Game }) {
           <ToneIcon tone="warning" />
           <span>
             {t('play.atRisk')}: {formatRisk(first)}
-            {risks.length > 1 && ` +${risks.length - 1}`}
+            {risks.length > 1 && t('risks.more', { more: risks.length - 1 })}
           </span>
         </ActionButton>
       )}
       {isOpen && (
         <ModalDialog title={t('risks.title')} onClose={close}>
           <DialogBody isTextOnly>
-            {first === undefined ? <p>{t('risks.resolved')}</p> : <RiskList lines={risks.map(toRiskLine)} />}
+            {first === undefined ? (
+              <p>{t('risks.resolved')}</p>
+            ) : (
+              <RiskList lines={toRiskLines(game.session.frame().world, risks)} />
+            )}
           </DialogBody>
           <DialogCloseActions kind="primary" onClose={close} />
         </ModalDialog>

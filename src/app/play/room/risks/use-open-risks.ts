@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { countScoredUsers, isSameExceptForTime } from '#domain/selectors';
-import { listOpenRisks, type OpenRisk, type Trial } from '#session';
+import { type ExplainedRisk, explainRisks, listOpenRisks, type Trial } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { useSessionValue } from '../../../game/use-frame.ts';
 import { allowsFailureTest } from '../../failure-test/availability.ts';
@@ -10,7 +10,7 @@ import { startFailureTest } from '../../failure-test/start-failure-test.ts';
 const QUIET_MS = 1500;
 
 /** Returns the open risks, and repeats the failure test behind them after each change. */
-export function useOpenRisks({ session, can, disclosure }: Game): readonly OpenRisk[] {
+export function useOpenRisks({ session, can, disclosure }: Game): readonly ExplainedRisk[] {
   const sample = useRef(session.frame().world);
   const world = useSessionValue(session, (next) => {
     if (!isSameExceptForTime(sample.current, next)) sample.current = next;
@@ -44,5 +44,8 @@ export function useOpenRisks({ session, can, disclosure }: Game): readonly OpenR
   }, [world, canTest, reported]);
   // Earlier risks stay listed until the next result, unless monitoring has reported a change since.
   const trials = canTest && tested?.reported === reported ? tested.trials : null;
-  return useMemo(() => listOpenRisks(session, world, trials), [session, world, trials]);
+  return useMemo(
+    () => explainRisks(session, world, listOpenRisks(session, world, trials)),
+    [session, world, trials],
+  );
 }

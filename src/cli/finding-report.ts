@@ -1,0 +1,42 @@
+import { describeFinding, type FindingContext, joinFindingText } from '#content';
+import { listCauseComponents } from '#domain/selectors';
+import { toPlainText } from '#kernel';
+import { fillRunPlaceholders, listFindings, type RunAnalysis, type Session } from '#session';
+import { formatElapsedTime, formatUserMinutes, translatePlain } from './report-text.ts';
+
+export interface ReportedFinding {
+  readonly id: string;
+  /** The simulated time in milliseconds, or null for something that was left undone. */
+  readonly at: number | null;
+  readonly text: string;
+}
+
+function createContext(session: Session): FindingContext {
+  const { world } = session.frame();
+  const objectives = session.level.texts['en']?.objectives;
+  return {
+    translate: translatePlain,
+    formatTime: formatElapsedTime,
+    formatUserMinutes,
+    nameObjective: (id) => fillRunPlaceholders(toPlainText(objectives?.[id]?.title ?? id), world),
+    nameCause(id) {
+      const cause = world.goal.incident?.causes.find((one) => one.id === id);
+      if (cause === undefined) return id;
+      const [component] = listCauseComponents(cause);
+      const kind = translatePlain(`incident:cause.${cause.kind}`, {});
+      return component === undefined ? kind : `${kind} (${component})`;
+    },
+  };
+}
+
+export function reportFindings(session: Session, analysis: RunAnalysis): readonly ReportedFinding[] {
+  const context = createContext(session);
+  return listFindings(session, analysis).map((finding) => ({
+    id: finding.id,
+    at: finding.at,
+    text: joinFindingText(describeFinding(finding, context)),
+  }));
+}
+
+export const formatFindingLines = (findings: readonly ReportedFinding[]): readonly string[] =>
+  findings.length === 0 ? [] : ['Findings', ...findings.map(({ id, text }) => `  ${id}: ${text}`)];

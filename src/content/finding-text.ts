@@ -1,0 +1,105 @@
+import type { Command } from '#domain';
+import type { Translate } from '#i18n';
+import type { Finding } from '#session';
+import { describeCommand } from './command-text.ts';
+import {
+  describeSafePractice,
+  describeUnsafeAct,
+  describeWeakness,
+  describeWeaknessFix,
+} from './conduct-text.ts';
+import { describeDomainEvent } from './event-text.ts';
+import { describeMissingPart } from './missing-part-text.ts';
+import { describeProblem } from './problem-text.ts';
+
+/** How a view writes the things that a finding refers to. */
+export interface FindingContext {
+  readonly translate: Translate;
+  readonly formatTime: (at: number) => string;
+  readonly formatUserMinutes: (userMs: number) => string;
+  readonly nameObjective: (id: string) => string;
+  readonly nameCause: (id: string) => string;
+}
+
+/** The sentences of a finding, in reading order. Any of them can be empty. */
+export interface FindingText {
+  /** What the trainee did, and when. */
+  readonly action: string;
+  /** What was wrong, or what followed from the action. */
+  readonly fact: string;
+  /** What to do instead. */
+  readonly advice: string;
+}
+
+function explain(finding: Finding, context: FindingContext): readonly [fact: string, advice: string] {
+  const { translate, formatTime, formatUserMinutes, nameObjective, nameCause } = context;
+  const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
+  const propose = (key: string, command: Command | null) =>
+    command === null ? '' : say(key, { action: describeCommand(command, translate) });
+  const cost = { minutes: 'userMs' in finding ? formatUserMinutes(finding.userMs) : '' };
+  switch (finding.kind) {
+    case 'mailLoss':
+      return finding.cause === null
+        ? [translate('debrief:verdict.safety.mailMissing', {}), say('recoverMail')]
+        : [translate(`debrief:mistakes.lossCause.${finding.cause}`, {}), ''];
+    case 'unsafeAct':
+      return [
+        describeUnsafeAct(finding.act, translate),
+        describeSafePractice({ ...finding.act, command: finding.action ?? undefined }, translate),
+      ];
+    case 'weakness':
+      return [
+        translate('debrief:handover.left', { weakness: describeWeakness(finding.weakness, translate) }),
+        describeWeaknessFix(finding.weakness, translate),
+      ];
+    case 'exposure':
+      return [`${describeWeakness(finding.weakness, translate)}.`, say('exposure')];
+    case 'unfixedCause':
+      return finding.wasFixed
+        ? [say('reverted', { name: nameCause(finding.cause) }), say('checkRepairs')]
+        : [
+            say('unfixed', { name: nameCause(finding.cause) }),
+            propose('step', finding.step) || say('fixCauses'),
+          ];
+    case 'undoneObjective': {
+      const fact = say('undone', { name: nameObjective(finding.objective) });
+      const part = finding.part === null ? [] : [describeMissingPart(finding.part, translate)];
+      return [[fact, ...part].join(' '), say(finding.action === null ? 'recurred' : 'checkObjectives')];
+    }
+    case 'missingPart':
+      return [describeMissingPart(finding.part, translate), propose('step', finding.step)];
+    case 'openProblem':
+      return [describeProblem(finding.problem, translate), propose('repair', finding.repair)];
+    case 'omittedStep': {
+      const { objective, part } = finding;
+      const unmet = objective === null ? '' : say('unmet', { name: nameObjective(objective) });
+      return [part === null ? unmet : describeMissingPart(part, translate), propose('step', finding.step)];
+    }
+    case 'ownOutage':
+      return finding.isOverrun ? [say('overrun', cost), say('prepare')] : [say('needlessOutage', cost), ''];
+    case 'costlyAction':
+      return [say('prolonged', cost), ''];
+    case 'lateRepair': {
+      const fault = describeDomainEvent(finding.fault, translate);
+      return [say('lateRepair', { fault, time: formatTime(finding.at ?? 0) }), say('repairEarly')];
+    }
+    case 'waiting':
+      return finding.isCase
+        ? [say('diagnosing', cost), say('findSooner')]
+        : [say('waiting', cost), say('actSooner')];
+    case 'wrongDiagnosis':
+      return [translate(`debrief:verdict.diagnosis.${finding.diagnosis.grade}`, {}), say('useEvidence')];
+  }
+}
+
+export function describeFinding(finding: Finding, context: FindingContext): FindingText {
+  const { translate, formatTime } = context;
+  const { at, action } = finding;
+  const [fact, advice] = explain(finding, context);
+  if (action === null) return { action: '', fact, advice };
+  const params = { time: formatTime(at ?? 0), action: describeCommand(action, translate) };
+  return { action: translate('debrief:finding.action', params), fact, advice };
+}
+
+export const joinFindingText = ({ action, fact, advice }: FindingText): string =>
+  [action, fact, advice].filter((sentence) => sentence !== '').join(' ');

@@ -1,0 +1,48 @@
+import type { Command, DomainEvent, GradedDiagnosis, UnsafeAct, Weakness } from '#domain';
+import type { MissingPart } from '#domain/selectors';
+import type { MailLossCause } from '../counterfactual/counterfactual-types.ts';
+import type { Problem } from '../repairs/problems.ts';
+
+/** What a finding is about. `step` is the first step of the solution for it that the run lacks. */
+export type FindingDetail =
+  /** Mail is missing at the end. `cause` is null if no action of the trainee lost it. */
+  | { readonly kind: 'mailLoss'; readonly cause: MailLossCause['kind'] | null }
+  | { readonly kind: 'unsafeAct'; readonly act: UnsafeAct }
+  /** The trainee introduced a weakness and left it behind. */
+  | { readonly kind: 'weakness'; readonly weakness: Weakness }
+  /** A weakness was present when an outage began, and fixing it first would have shortened the outage. */
+  | { readonly kind: 'exposure'; readonly weakness: Weakness }
+  | {
+      readonly kind: 'unfixedCause';
+      readonly cause: string;
+      readonly wasFixed: boolean;
+      readonly step: Command | null;
+    }
+  | { readonly kind: 'undoneObjective'; readonly objective: string; readonly part: MissingPart | null }
+  | { readonly kind: 'missingPart'; readonly part: MissingPart; readonly step: Command | null }
+  /** A fault, damage or a weakness kept the run from being completed. `repair` is the start of its repair. */
+  | { readonly kind: 'openProblem'; readonly problem: Problem; readonly repair: Command | null }
+  /** `part` is what followed for the unmet `objective`. */
+  | {
+      readonly kind: 'omittedStep';
+      readonly objective: string | null;
+      readonly part: MissingPart | null;
+      readonly step: Command;
+    }
+  /** The task did not need the outage, or needed it for less time. */
+  | { readonly kind: 'ownOutage'; readonly isOverrun: boolean; readonly userMs: number }
+  /** A replay without the action has `userMs` less downtime. */
+  | { readonly kind: 'costlyAction'; readonly userMs: number }
+  | { readonly kind: 'lateRepair'; readonly fault: DomainEvent }
+  | { readonly kind: 'waiting'; readonly userMs: number; readonly isCase: boolean }
+  | { readonly kind: 'wrongDiagnosis'; readonly diagnosis: GradedDiagnosis };
+
+/** One thing that a trainee did wrong or left undone. It explains the verdict, and does not change it. */
+export type Finding = FindingDetail & {
+  /** The same for every trainee who makes this mistake in the level, whatever the seed and the objects (F4). */
+  readonly id: string;
+  /** The simulated time at which it mattered, or null for something that was left undone. */
+  readonly at: number | null;
+  /** The trainee's command, if one caused it. */
+  readonly action: Command | null;
+};

@@ -1,0 +1,72 @@
+import { getMedalLimits, type ScoreReport } from '#domain';
+import { serializeCanonical } from '#kernel';
+import { getLevelActivity } from '../activities.ts';
+import { listMailLossCauses } from '../counterfactual/database-actions.ts';
+import { findLogEntry } from '../recorded-run.ts';
+import type { Session } from '../session-types.ts';
+import { createFinding } from './create-finding.ts';
+import type { Finding } from './finding-types.ts';
+import { listLostTime, type Replays } from './lost-time.ts';
+import { listObstacles, listOpenCauses, listUndoneObjectives, namesOnlyConsequence } from './open-work.ts';
+
+function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): readonly Finding[] {
+  const losses = (dataLoss ? listMailLossCauses(session) : []).map((loss) =>
+    createFinding({ kind: 'mailLoss', cause: loss.kind }, loss),
+  );
+  const acts = (assessment?.unsafeActs ?? []).map((act) =>
+    createFinding({ kind: 'unsafeAct', act }, findLogEntry(session, act.seq)),
+  );
+  const isUnexplained = dataLoss && losses.length === 0;
+  return [...losses, ...acts, ...(isUnexplained ? [createFinding({ kind: 'mailLoss', cause: null })] : [])];
+}
+
+const listWeaknesses = (session: Session, { assessment }: ScoreReport): readonly Finding[] =>
+  (assessment?.weaknesses ?? []).map(({ seq, ...weakness }) =>
+    createFinding({ kind: 'weakness', weakness }, findLogEntry(session, seq)),
+  );
+
+const listDiagnosis = ({ diagnosis }: ScoreReport): readonly Finding[] =>
+  diagnosis === undefined || diagnosis.grade === 'correct'
+    ? []
+    : [createFinding({ kind: 'wrongDiagnosis', diagnosis })];
+
+/** An action that lost mail, or was unsafe, is not reported again for its downtime. */
+function removeRepeats(findings: readonly Finding[]): readonly Finding[] {
+  const getKey = (one: Finding): string => {
+    if (one.kind === 'weakness' || one.kind === 'exposure') return `${one.id} ${one.weakness.subject}`;
+    if (one.kind === 'openProblem' && one.problem.kind === 'weakness')
+      return `${one.id} ${one.problem.subject}`;
+    const isAboutAction =
+      one.action !== null && one.kind !== 'undoneObjective' && one.kind !== 'unfixedCause';
+    return serializeCanonical(isAboutAction ? [one.at, one.action] : one);
+  };
+  const keys = findings.map(getKey);
+  return findings.filter((_, index) => keys.indexOf(keys[index] as string) === index);
+}
+
+/**
+ * Lists the findings of a lab or case, the one that mattered most first (F1). What kept a run from being completed
+ * precedes unsafe work, then unfinished work, and then downtime. Until `replays` are available, the list can be
+ * shorter, but it never begins differently.
+ */
+export function listFindings(session: Session, replays: Replays | null): readonly Finding[] {
+  if (getLevelActivity(session.level).score !== 'downtime') return [];
+  const report = session.report();
+  const conduct = listConduct(session, report);
+  const causes = listOpenCauses(session);
+  const leftBehind = [...listUndoneObjectives(session, report), ...listWeaknesses(session, report)];
+  if (report.outcome === 'won') {
+    const isSlow = report.assessment === undefined || getMedalLimits(report).downtime !== 'gold';
+    const lostTime = isSlow ? listLostTime(session, report, replays) : [];
+    const diagnosis = isSlow && replays === null ? [] : listDiagnosis(report);
+    return removeRepeats([...conduct, ...causes, ...leftBehind, ...lostTime, ...diagnosis]);
+  }
+  const unmet = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null);
+  const losses = unmet?.predicate.kind === 'mailRecovered' ? conduct.filter(({ action }) => action) : [];
+  const obstacles = listObstacles(session);
+  const reasons = [...losses, ...causes, ...obstacles.filter((one) => !namesOnlyConsequence(one))];
+  const others = [...conduct, ...leftBehind];
+  if (replays === null) return removeRepeats([...reasons, ...others]);
+  const lostTime = listLostTime(session, report, replays);
+  return removeRepeats([...reasons, ...others, ...lostTime, ...obstacles, ...listDiagnosis(report)]);
+}

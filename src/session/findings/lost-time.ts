@@ -1,0 +1,67 @@
+// Finds what a run's avoidable downtime was due to.
+import { medalMargins, type ScoreReport } from '#domain';
+import type { RunAnalysis } from '../counterfactual/analyze-run.ts';
+import { USER_MINUTE } from '../counterfactual/counterfactual-types.ts';
+import { explainsExcessDowntime } from '../counterfactual/find-mistakes.ts';
+import { findLateRepair } from '../counterfactual/outage-reasons.ts';
+import { findLogEntry } from '../recorded-run.ts';
+import { sumLoss } from '../scoring/allowances.ts';
+import type { Session } from '../session-types.ts';
+import { createFinding } from './create-finding.ts';
+import type { Finding } from './finding-types.ts';
+
+/** The results of a run's replays. */
+export type Replays = Pick<RunAnalysis, 'mistakes' | 'spared'>;
+
+/** Lists the avoidable outages if together they exceed the margin for gold. */
+export function listAvoidableOutages({ assessment }: ScoreReport) {
+  const avoidable = assessment?.downtime?.avoidable ?? [];
+  return sumLoss(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
+}
+
+/** Says why users waited for the trainee, if that accounts for most of a completed run's downtime above par. */
+export function findWaiting(session: Session, report: ScoreReport): Finding | null {
+  const userMs = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
+  const excess = report.lostUserMs - (report.floorUserMs ?? 0);
+  if (userMs <= excess / 2 || report.outcome === 'lost') return null;
+  const late = findLateRepair(session);
+  return late === undefined
+    ? createFinding({ kind: 'waiting', userMs, isCase: session.frame().world.goal.incident !== undefined })
+    : createFinding({ kind: 'lateRepair', fault: late.fault }, { at: late.nextFaultAt });
+}
+
+function listIncidentFindings(session: Session, report: ScoreReport, { mistakes, spared }: Replays) {
+  const costly = mistakes
+    .filter(({ lostUserMinutes, without }) => without < lostUserMinutes)
+    .map((one) =>
+      createFinding({ kind: 'costlyAction', userMs: (one.lostUserMinutes - one.without) * USER_MINUTE }, one),
+    );
+  const exposures = (spared.find((one) => one.weakness === 'all')?.parts ?? []).map(
+    ({ weakness, subject, outage }) =>
+      createFinding({ kind: 'exposure', weakness: { weakness, subject } }, { at: Math.max(0, outage - 1) }),
+  );
+  if (explainsExcessDowntime(mistakes[0], report)) return [...costly, ...exposures];
+  return [...exposures, ...[findWaiting(session, report) ?? []].flat(), ...costly];
+}
+
+/**
+ * Lists the findings about downtime, those for the larger excess first. Without `replays`, the list ends where
+ * they would be needed.
+ */
+export function listLostTime(
+  session: Session,
+  report: ScoreReport,
+  replays: Replays | null,
+): readonly Finding[] {
+  const avoidable = listAvoidableOutages(report);
+  const own = avoidable.map(({ seq, userMs, isOverrun }) =>
+    createFinding({ kind: 'ownOutage', isOverrun, userMs }, findLogEntry(session, seq)),
+  );
+  const { userMs = 0, parUserMs = 0 } = report.assessment?.downtime?.incident ?? {};
+  const isOwnFirst = (avoidable[0]?.userMs ?? 0) >= userMs - parUserMs;
+  if (replays === null) return isOwnFirst ? own : [];
+  const incident = listIncidentFindings(session, report, replays).filter(
+    ({ action }) => action === null || own.every((one) => one.action !== action),
+  );
+  return isOwnFirst ? [...own, ...incident] : [...incident, ...own];
+}
