@@ -22,8 +22,8 @@ objectives:
     title: Postfachzugriff wiederherstellen
     hints:
       - >-
-        Schalten Sie nur einen Knoten ein und öffnen Sie dessen Systemprotokoll. Welchen Fehler meldet
-        ClusSvc, kurz bevor der Dienst beendet wird?
+        Ein laufender Knoten genügt, um den Cluster zu bilden. Welchen Fehler meldet ClusSvc in dessen
+        Systemprotokoll, kurz bevor der Dienst beendet wird?
       - >-
         Um einen Cluster zu bilden, muss sich der Clusterdienst anmelden, seine Konfiguration laden und die
         Quorumressource online schalten. Ermitteln Sie, welcher Schritt fehlschlägt, und schlagen Sie das

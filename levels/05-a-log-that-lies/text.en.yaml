@@ -22,8 +22,8 @@ objectives:
     title: Restore mailbox access
     hints:
       - >-
-        Turn on only one node and open its System log. Which error does ClusSvc report just before the service
-        stops?
+        One running node is enough to form the cluster. In its System log, which error does ClusSvc report
+        just before the service stops?
       - >-
         To form a cluster, the Cluster service must log on, load its configuration, and bring the quorum
         resource online. Find the step that fails, and look up the event in the handbook.

@@ -5,15 +5,15 @@ import { hidesCauses } from './help/availability.ts';
 import type { OpenRisk } from './open-risks.ts';
 import type { Session } from './session-types.ts';
 
-/** `causes` are the weaknesses behind missing redundancy. They are empty if the level hides its causes. */
-export type ExplainedRisk = OpenRisk & { readonly causes: readonly Weakness[] };
+/** `cause` is a weakness behind missing redundancy. It is absent if the level hides its causes. */
+export type ExplainedRisk = OpenRisk & { readonly cause?: Weakness };
 
 const listDownNodes = (world: World): readonly string[] =>
   listClusterNodes(world).flatMap(({ id, name }) => (nodeState(world, id) === 'Down' ? name : []));
 
 /** Whether an area lacks redundancy only because a node is down. */
 export function followsFromDownNode(world: World, area: RiskArea): boolean {
-  const down = area === 'node' || area === 'path' ? listDownNodes(world) : [];
+  const down = ['node', 'path', 'network'].includes(area) ? listDownNodes(world) : [];
   return down.length > 0 && listRiskWeaknesses(world, area).every(({ subject }) => down.includes(subject));
 }
 
@@ -25,17 +25,10 @@ export function explainRisks(
 ): readonly ExplainedRisk[] {
   const down = risks.length === 0 ? [] : listDownNodes(world);
   const named = risks.filter(({ kind }) => kind !== 'redundancy' && kind !== 'node');
-  const areas = risks.flatMap((risk) =>
-    risk.kind === 'redundancy' && !followsFromDownNode(world, risk.area) ? risk : [],
-  );
-  return [
-    ...[...down.map((name) => ({ kind: 'node', name }) as const), ...named].map((risk) => ({
-      ...risk,
-      causes: [],
-    })),
-    ...areas.map((risk) => ({
-      ...risk,
-      causes: hidesCauses(session) ? [] : listRiskWeaknesses(world, risk.area),
-    })),
-  ];
+  const areas = risks.flatMap((risk): readonly ExplainedRisk[] => {
+    if (risk.kind !== 'redundancy' || followsFromDownNode(world, risk.area)) return [];
+    const causes = hidesCauses(session) ? [] : listRiskWeaknesses(world, risk.area);
+    return causes.length === 0 ? [risk] : causes.map((cause) => ({ ...risk, cause }));
+  });
+  return [...down.map((name) => ({ kind: 'node', name }) as const), ...named, ...areas];
 }

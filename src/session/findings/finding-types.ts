@@ -1,4 +1,4 @@
-import type { Command, DomainEvent, GradedDiagnosis, UnsafeAct, Weakness } from '#domain';
+import type { Command, DomainEvent, ScoreReport, UnsafeAct, Weakness } from '#domain';
 import type { MissingPart } from '#domain/selectors';
 import type { MailLossCause } from '../counterfactual/counterfactual-types.ts';
 import type { Problem } from '../repairs/problems.ts';
@@ -35,7 +35,7 @@ export type FindingDetail =
   | { readonly kind: 'costlyAction'; readonly userMs: number }
   | { readonly kind: 'lateRepair'; readonly fault: DomainEvent }
   | { readonly kind: 'waiting'; readonly userMs: number; readonly isCase: boolean }
-  | { readonly kind: 'wrongDiagnosis'; readonly diagnosis: GradedDiagnosis };
+  | { readonly kind: 'wrongDiagnosis'; readonly diagnosis: NonNullable<ScoreReport['diagnosis']> };
 
 /** One thing that a trainee did wrong or left undone. It explains the verdict, and does not change it. */
 export type Finding = FindingDetail & {

@@ -1,10 +1,19 @@
 // Decides what the first two hints say (H5). In a case or a year, it reads only what the trainee can see (H6).
-import { type Command, findOpenChange, type PortId, type ServiceId, type World } from '#domain';
+import {
+  type Command,
+  findOpenChange,
+  listYearIncidents,
+  needsDiagnosis,
+  type PortId,
+  type ServiceId,
+  type World,
+} from '#domain';
 import {
   listNeglectedServices,
   listRedundancyWeaknesses,
   listScoredServices,
   type MissingPart,
+  rows,
 } from '#domain/selectors';
 import { type ExplainedRisk, explainRisks } from '../explain-risks.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
@@ -40,8 +49,9 @@ export type Symptom =
   | { readonly kind: 'missing'; readonly part: MissingPart }
   /** A cable occupies a port from which the solution's cable leads to `wanted`. */
   | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
-  /** A year's announced change, or a colleague's proposal, is open. */
-  | { readonly kind: 'change' | 'proposal' };
+  /** A year's announced change, a colleague's proposal or the report of a cause is open. */
+  | { readonly kind: 'change' | 'proposal' | 'report' }
+  | { readonly kind: 'battery'; readonly name: string };
 
 export interface Clues {
   /** Whether the level's own first two hints are still true. */
@@ -129,8 +139,15 @@ function listOwnProblems(session: Session): readonly Problem[] {
 function listYearTasks(world: World): readonly Symptom[] {
   if (world.year === undefined) return [];
   if (world.year.proposals.some(({ state }) => state === 'open')) return [{ kind: 'proposal' }];
+  if (listYearIncidents(world).some(needsDiagnosis)) return [{ kind: 'report' }];
   return findOpenChange(world) === undefined ? [] : [{ kind: 'change' }];
 }
+
+/** In a year, the pager reports a UPS that has lost its input, and that is the most urgent risk. */
+const listDischargingUnits = (world: World): readonly Symptom[] =>
+  rows(world, 'device').flatMap(({ name, battery }) =>
+    world.year !== undefined && battery?.state === 'onBattery' ? { kind: 'battery', name } : [],
+  );
 
 /** Whether the fault that tests an objective of a case has occurred. */
 const isTestOver = ({ goal }: World, { need }: ObjectiveView): boolean =>
@@ -156,7 +173,7 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
   return {
     isAuthoredTrue:
       view !== null && !view.isUndone && !isPartlyDone && !isOverdue && !isTestOver(world, view),
-    symptoms: [...outage, ...open.slice(0, 1), ...listYearTasks(world)],
+    symptoms: [...outage, ...listDischargingUnits(world), ...open.slice(0, 1), ...listYearTasks(world)],
     command: null,
   };
 }

@@ -1,15 +1,15 @@
 import type { World } from '#domain';
-import { countAllAffectedUsers, isColleagueWorking, isShift, lostUserMs } from '#domain/selectors';
+import { countAllAffectedUsers, isColleagueWorking, isShift, listWork, lostUserMs } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { WorkBudget } from '../counterfactual/work-budget.ts';
 import { EngineError } from '../engine-error.ts';
 import { allowsUndo } from '../incident.ts';
 import { getTimeLimit } from '../pace/automatic-pace.ts';
-import { isProblemPresent, isSameProblem, type Problem } from '../repairs/problems.ts';
+import { isProblemPresent, isSameProblem, listDamage, type Problem } from '../repairs/problems.ts';
 import type { Session } from '../session-types.ts';
 import { listRemainingSteps } from './follow-plan.ts';
 import { findDelayEnd, isOpen } from './gate.ts';
-import { listRoutes, matchSteps } from './open-steps.ts';
+import { listRoutes, matchSteps, type RunStep } from './open-steps.ts';
 import type { HelpPlan, Obstacle, Retreat } from './plan-types.ts';
 import { describeUnmet, finishRun, playRoute } from './play-route.ts';
 import { findLatestPoint, forkAt, listReturnPoints } from './return-points.ts';
@@ -71,6 +71,21 @@ class Search {
     return { trial, isWon: trial.world.goal.outcome === 'won', open: open ?? 0 };
   }
 
+  /** Damage that is still in the making, such as a server that is shutting down, can be repaired only afterward. */
+  private playAfterRest(
+    session: Session,
+    route: readonly RunStep[],
+    solution: readonly RunStep[],
+  ): Outcome | null {
+    if (!listWork(session.frame().world).some(({ kind }) => kind === 'shutdown')) return null;
+    const outcome = this.play(session, (trial) => {
+      trial.waitForRest('cluster');
+      for (const problem of listDamage(trial.world, ['deviceOff'])) tryRepair(trial, problem);
+      playRoute(trial, route, solution);
+    });
+    return outcome.isWon ? outcome : null;
+  }
+
   /** Returns the best way to the end, or the first attempt if none gets there. */
   complete(session: Session, isEnough: (outcome: Outcome) => boolean = isPerfect): Outcome {
     const solution = matchSteps(session);
@@ -85,7 +100,8 @@ class Search {
       // What is broken now should be repaired now, unless that only adds steps.
       const early = isEnough === isPerfect ? listPostponedRepairs(session, plain) : [];
       const eager = early.length > 0 ? playWith(early) : plain;
-      const outcome = isNoWorse(eager, plain) ? eager : plain;
+      const better = isNoWorse(eager, plain) ? eager : plain;
+      const outcome = better.isWon ? better : (this.playAfterRest(session, route, solution) ?? better);
       if (isEnough(outcome)) return outcome;
       outcomes.push(outcome);
     }

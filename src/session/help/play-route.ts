@@ -15,6 +15,7 @@ import {
 } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { needsOnlyTime } from '../pace/automatic-pace.ts';
+import { listDamage } from '../repairs/problems.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import { adaptCommand } from './adapt-command.ts';
 import { listMetObjectives } from './milestones.ts';
@@ -24,7 +25,7 @@ import { isAtRest } from './rest.ts';
 import { finishRollingUpdate, isUpdateCommand } from './rolling-update.ts';
 import { hasMisplacedCable } from './step-completion.ts';
 import type { Trial } from './trial.ts';
-import { repairUntil } from './try-repairs.ts';
+import { repairUntil, tryRepair } from './try-repairs.ts';
 
 /** Commands that must not start while a node is starting or stopping, or while a group is in transition. */
 const NEEDS_IDLE_CLUSTER: readonly CommandType[] = [
@@ -193,7 +194,7 @@ class RoutePlayer {
     if (!trial.attempt(works) && !trial.attempt(worksLater)) trial.give(command, purpose);
   }
 
-  /** Unplugs a cable that is in the way of a step, or turns off a device that the step needs to be off. */
+  /** Unplugs a cable that is in the way of a step, reverts a dynamic disk, or turns off a device that must be off. */
   private prepare(step: RunStep): void {
     const { trial } = this;
     const next = resolveStep(trial.world, step);
@@ -204,6 +205,8 @@ class RoutePlayer {
       (step.isStrict || hasMisplacedCable(trial.world, next.from, commands))
     )
       trial.give({ type: 'disconnectCable', port: next.from }, purpose);
+    if (next.type === 'formatVolume')
+      for (const problem of listDamage(trial.world, ['diskDynamic'])) tryRepair(trial, problem);
     const verdict = trial.query(next);
     if (verdict.ok || verdict.reason !== 'device.stillOn') return;
     trial.waitForRest('cluster');

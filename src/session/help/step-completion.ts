@@ -142,7 +142,9 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   initialiseDisk: (world, { disk }) =>
     rows(world, 'disk').some((row) => row.number === disk && row.initialised),
   formatVolume: (world, { disk, fileSystem }) =>
-    rows(world, 'disk').some((row) => row.number === disk && row.volume?.fileSystem === fileSystem),
+    rows(world, 'disk').some(
+      (row) => row.number === disk && row.dynamic !== true && row.volume?.fileSystem === fileSystem,
+    ),
   changeDriveLetter: (world, { disk, letter }) =>
     rows(world, 'disk').some((row) => row.number === disk && row.volume?.letter === letter),
   createUser: (world, { name }) =>

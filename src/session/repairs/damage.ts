@@ -103,6 +103,19 @@ export const damageSpecs = {
     list: (world) => listUnusableDisks(world).map(({ resource }) => resource.name),
     repair: prepareDisk,
   },
+  diskDynamic: {
+    // L-31: The Cluster service cannot manage a dynamic disk.
+    list: (world) => rows(world, 'disk').flatMap(({ dynamic, number }) => (dynamic ? String(number) : [])),
+    repair: (world, number) => {
+      const node = rows(world, 'node').find(({ id }) => isWindowsRunning(world, id))?.name ?? '';
+      const disk = Number(number);
+      return issue(
+        world,
+        { type: 'deleteVolume', node, disk },
+        { type: 'convertDisk', node, disk, to: 'basic' },
+      );
+    },
+  },
   nodeStopped: {
     list: (world) =>
       toNames(

@@ -19,10 +19,13 @@ function follow(
   session: Session,
   untilMs: number,
   change: (command: Command) => Command = (command) => command,
+  untilObjective?: string,
 ): readonly string[] {
   const submitted: string[] = [];
   let previous: HelpPlan | null = null;
-  while (session.frame().world.now < untilMs) {
+  const isMet = () =>
+    session.frame().world.goal.objectives.some(({ id, metAt }) => id === untilObjective && metAt !== null);
+  while (session.frame().world.now < untilMs && !isMet()) {
     const { step, plan }: Advice = getNextStep(session, { previous });
     previous = plan;
     if (step.kind !== 'act' && step.kind !== 'wait') break;
@@ -138,6 +141,32 @@ describe("Help's next step", () => {
     session.advanceTo(seconds(95 * 60));
     const types = listHelpCommands(session).map(({ type }) => type);
     expect(types.indexOf('connectCable')).toBeLessThan(types.indexOf('callTechnician'));
+  });
+
+  it.each([false, true])(
+    'reverts a dynamic disk before the cluster is created (formatted: %s)',
+    (isFormatted) => {
+      const session = createSession({ level: getBuiltInLevel('53-create-the-cluster'), seed: 4 });
+      const disk = { node: 'NODE1', disk: 2 };
+      session.submit({ type: 'shutDownComputer', node: 'NODE2' });
+      session.advanceTo(seconds(120));
+      session.submit({ type: 'initialiseDisk', ...disk });
+      session.submit({ type: 'convertDisk', ...disk, to: 'dynamic' });
+      if (isFormatted)
+        session.submit({ type: 'formatVolume', ...disk, fileSystem: 'NTFS', label: 'Exchange', letter: 'S' });
+      session.advanceTo(seconds(600));
+      expect(listHelpCommands(session)).toContainEqual({ type: 'convertDisk', ...disk, to: 'basic' });
+      expect(session.report().medal).toBe('gold');
+      expect(rows(session.frame().world, 'resource').map(({ name }) => name)).toContain('Disk S:');
+    },
+  );
+
+  it('has the wrong node turned on again while it is still shutting down', () => {
+    const session = createSession({ level: getBuiltInLevel('53-create-the-cluster'), seed: 4 });
+    follow(session, session.level.setup.deadlineMs, (command) => command, 'second-node');
+    session.submit({ type: 'shutDownComputer', node: 'NODE2' });
+    expect(suggestion(session)).toBe('wait');
+    expect(listHelpCommands(session)[0]).toEqual({ type: 'pressPowerButton', device: 'NODE2' });
   });
 
   it('corrects the one setting that a step got wrong', () => {

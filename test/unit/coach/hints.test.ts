@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
+import { listParts } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import {
   createHelpPlanner,
@@ -19,6 +20,7 @@ import {
   toHelpRequest,
 } from '#session';
 import { describeSymptom } from '../../../src/app/game/help/symptom-text.ts';
+import { findAdminNode } from '../../../src/app/play/coach/command-targets.ts';
 import { describeApproach, describeClue } from '../../../src/app/play/room/help/hint-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
@@ -165,6 +167,25 @@ it('the hints of a year name the node that is down, and where to look', () => {
     clue: 'The node NODE2 is down.',
     approach: expect.stringMatching(/System log/),
   });
+});
+
+it('the hints of a year follow a failed drive to its order', () => {
+  const session = startYear(1, quietRules);
+  const drive = listParts(worldOf(session)).find(({ kind }) => kind === 'drive') ?? expect.fail();
+  session.submit(
+    { type: 'injectFault', fault: 'part', target: { kind: 'part', part: drive.name } },
+    'instructor',
+  );
+  wait(session, minutes(1));
+  expect(readHints(session).approach).toMatch(/install a replacement/);
+  submitAll(session, [{ type: 'orderPart', kind: 'drive', sizeGb: 146 }]);
+  expect(readHints(session).approach).toMatch(/^A part is on its way/);
+});
+
+it('the directions do not use a node that is shutting down', () => {
+  const session = start('03-one-road-too-few');
+  submitAll(session, [{ type: 'pressPowerButton', device: 'NODE1' }]);
+  expect(findAdminNode(worldOf(session))).toBe('NODE2');
 });
 
 it('the hints of a year name an announced change that is still open', () => {

@@ -7,8 +7,7 @@ import type { ExplainedRisk, Symptom } from '#session';
 /** Says what one more failure would do, and why if the level shows its causes. */
 export function describeRisk(world: World, risk: ExplainedRisk): string {
   if (risk.kind !== 'redundancy') return t(`room:risks.long.${risk.kind}`, { name: risk.name });
-  if (risk.causes.length > 0)
-    return risk.causes.map((one) => describeProblem({ kind: 'weakness', ...one }, translate)).join(' ');
+  if (risk.cause !== undefined) return describeProblem({ kind: 'weakness', ...risk.cause }, translate);
   const services = listScoredServices(world).map(({ name }) => name);
   return t(`hints:risk.${risk.area}`, { services: services.join(', ') || t('hints:anyGroup') });
 }
@@ -28,6 +27,7 @@ export function describeSymptom(world: World, symptom: Symptom): string {
   if (symptom.kind === 'missing') return describeMissingPart(symptom.part, translate);
   if (symptom.kind === 'risk') return describeRisk(world, symptom.risk);
   if (symptom.kind === 'misplaced') return describeMisplacedCable(world, symptom.port, symptom.wanted);
+  if (symptom.kind === 'battery') return t('hints:battery', symptom);
   if (symptom.kind !== 'outage') return t(`hints:${symptom.kind}`);
   const { service, users, isNeglected } = symptom;
   const impact = t(users === 0 ? 'hints:outage.delayed' : 'hints:outage.users', { service, count: users });

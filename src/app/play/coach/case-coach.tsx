@@ -38,6 +38,7 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
       <p className="coach-what" id="coach-question" aria-live="polite">
         <CodeText text={questions[index % questions.length] ?? ''} />
       </p>
+      {game.can.hints && <p className="coach-why">{t('hints')}</p>}
       <div className="coach-row">
         <ActionButton
           ref={next}

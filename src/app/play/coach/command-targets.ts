@@ -11,7 +11,9 @@ import {
 
 /** Lists the nodes whose Cluster service accepts connections from the cluster tools. */
 export const listActiveMembers = (world: World): readonly ComputerNode[] =>
-  listClusterNodes(world).filter(({ id }) => isRunningAsClusterMember(world, id));
+  listClusterNodes(world).filter(
+    ({ id }) => isWindowsRunning(world, id) && isRunningAsClusterMember(world, id),
+  );
 
 /** Returns a server from which to manage the cluster or the domain. It is `preferred` if that is an active member. */
 export function findAdminNode(world: World, preferred?: string): string {

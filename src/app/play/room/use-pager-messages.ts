@@ -19,7 +19,7 @@ export function usePagerMessages(world: World, level: CompiledLevel): readonly P
   );
   const second = Math.floor(world.now / 1000);
   const openRisks = toDisplayedRisks(world, world.ledger.riskReasons).filter(
-    (area) => area !== 'path' || !followsFromDownNode(world, area),
+    (area) => area === 'node' || !followsFromDownNode(world, area),
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: calls need updating only once per second
   return useMemo(() => pager({ ...world, openRisks }), [pager, world.events, second, openRisks.join()]);

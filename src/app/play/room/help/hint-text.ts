@@ -1,9 +1,10 @@
 import type { World } from '#domain';
 import {
-  findDelivery,
   getGenerationRules,
   isWrappingUp,
   listClusterNodes,
+  listDeliveries,
+  listWork,
   nodeState,
 } from '#domain/selectors';
 import { t } from '#i18n';
@@ -13,21 +14,44 @@ import { describeSymptom } from '../../../game/help/symptom-text.ts';
 import { describePlace, type Tools } from '../../coach/find-place.ts';
 import { describeWait } from '../../coach/wait-text.ts';
 
+/** Says what is being done about a failed part, or returns null if nothing is. */
+function describePartWork(world: World): string | null {
+  if (listWork(world).some(({ kind }) => kind === 'rebuild')) return t('hints:look.rebuild');
+  return listDeliveries(world).length > 0 ? t('hints:look.delivery') : null;
+}
+
+/** A year has no third hint, so its second one also says who can repair a fault, and what follows the repair. */
+function describeOutageEvidence(
+  world: World,
+  { service }: { readonly service: string },
+  generation: 'powershell' | 'consoles',
+): string {
+  const isClusterDown = listClusterNodes(world).every(({ id }) => nodeState(world, id) === 'Down');
+  const evidence = isClusterDown ? t('hints:look.noNode') : t(`hints:look.outage.${generation}`, { service });
+  if (world.year === undefined) return evidence;
+  const hasVisit = listWork(world).some(({ kind }) => kind === 'visit');
+  return hasVisit
+    ? t('hints:look.visit', { service })
+    : `${evidence} ${t('hints:look.yearOutage', { service })}`;
+}
+
 /** Says where a symptom can be investigated. It does not depend on the cause. */
 function describeEvidence(world: World, symptom: Symptom): string {
   const generation = getGenerationRules(world).shell === 'powershell' ? 'powershell' : 'consoles';
-  const isClusterDown = listClusterNodes(world).every(({ id }) => nodeState(world, id) === 'Down');
-  if (symptom.kind === 'outage')
-    return isClusterDown ? t('hints:look.noNode') : t(`hints:look.outage.${generation}`, symptom);
-  if (symptom.kind === 'change' || symptom.kind === 'proposal') return t(`hints:look.${symptom.kind}`);
+  if (symptom.kind === 'outage') return describeOutageEvidence(world, symptom, generation);
+  if (symptom.kind === 'battery') return t('hints:look.battery', symptom);
+  if (symptom.kind === 'change' || symptom.kind === 'proposal' || symptom.kind === 'report')
+    return t(`hints:look.${symptom.kind}`);
   if (symptom.kind !== 'risk') return t('hints:look.changes');
   const { risk } = symptom;
   if (risk.kind === 'node') return t(`hints:look.node.${generation}`, risk);
   if (risk.kind === 'group') return t(`hints:look.outage.${generation}`, { service: risk.name });
-  const spare = t(findDelivery(world) === undefined ? 'hints:look.spare' : 'hints:look.delivery');
-  if (risk.kind === 'part') return `${t('hints:look.part', risk)} ${spare}`;
+  if (risk.kind === 'part')
+    return describePartWork(world) ?? `${t('hints:look.part', risk)} ${t('hints:look.spare')}`;
   if (risk.kind !== 'redundancy') return t(`hints:look.${risk.kind}`, risk);
   const { area } = risk;
+  if (area === 'raid')
+    return describePartWork(world) ?? `${t('hints:look.area.raid')} ${t('hints:look.spare')}`;
   if (area === 'node' || area === 'quorum' || area === 'network')
     return t(`hints:look.area.${area}.${generation}`);
   const isDevice = area === 'switch' || area === 'domainController' || area === 'storage' || area === 'site';

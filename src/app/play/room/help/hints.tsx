@@ -55,7 +55,12 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
       return isAuthored ? (
         authored
       ) : (
-        <Sentence text={describeApproach(world, clues, tools) ?? describeIdleApproach(game, known)} />
+        <Sentence
+          text={
+            (known?.kind !== 'wait' && describeApproach(world, clues, tools)) ||
+            describeIdleApproach(game, known)
+          }
+        />
       );
     const symptoms = describeClue(world, clues);
     return (

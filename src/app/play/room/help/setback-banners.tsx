@@ -50,6 +50,11 @@ export function EarlyTestBanner(props: {
       subject: formatPartName(test.hit),
     }),
     ...weaknesses.slice(0, MAX_WEAKNESSES).map((one) => `${describeWeakness(one, translate)}.`),
+    weaknesses.length > MAX_WEAKNESSES
+      ? t('early.others', {
+          subjects: [...new Set(weaknesses.slice(MAX_WEAKNESSES).map(({ subject }) => subject))].join(', '),
+        })
+      : '',
     users > 0 ? t('early.lost', { count: users }) : '',
   ];
   const showRepair = () => {

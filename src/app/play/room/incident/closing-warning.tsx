@@ -15,7 +15,9 @@ export function ClosingWarning({ game, world }: { readonly game: Game; readonly 
   const warnings = [
     ...(!isCutOff && listUndoneObjectiveIds(world).length > 0 ? [t('wrapUp.undone')] : []),
     ...(weaknesses > 0 ? [t('debrief:handover.count', { count: weaknesses })] : []),
-    ...(risks.length > 0 ? [t('room:risks.remaining', { risks: risks.map(formatRisk).join(', ') })] : []),
+    ...(risks.length > 0
+      ? [t('room:risks.remaining', { risks: [...new Set(risks.map(formatRisk))].join(', ') })]
+      : []),
   ];
   if (users === 0 && warnings.length === 0) return null;
   return (

@@ -79,6 +79,7 @@ export function OrderPartDialog({ session, world, onClose }: CartDialogProps) {
   const [kind, setKind] = useState<PartKind>(kinds[0] ?? 'cable');
   const [sizeGb, setSizeGb] = useState(sizes[0] ?? 0);
   const command = { type: 'orderPart', kind, ...(kind === 'drive' && { sizeGb }) } as const;
+  const ordered = listDeliveries(world).map(({ spare }) => formatSpare(spare));
   const hours = findShippingHours(world);
   const result = session.query(command);
   return (
@@ -98,6 +99,9 @@ export function OrderPartDialog({ session, world, onClose }: CartDialogProps) {
           ? t('repair.order.lead', { minutes: DELIVERY_MINUTES })
           : t('repair.order.shipping', { hours, minutes: DELIVERY_MINUTES })}
       </p>
+      {ordered.length > 0 && (
+        <p className="app-notice">{t('repair.order.pending', { parts: ordered.join(', ') })}</p>
+      )}
       {getLevelActivity(session.level).hasFees && (
         <p className="app-text">
           {t('repair.order.price', { price: formatNumber(getExpressPrice(world, kind)) })}

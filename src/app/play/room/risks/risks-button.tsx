@@ -21,8 +21,10 @@ export function RisksButton({ game }: { readonly game: Game }) {
         <ActionButton onPress={() => setOpen(true)}>
           <ToneIcon tone="warning" />
           <span>
-            {t('play.atRisk')}: {formatRisk(first)}
-            {risks.length > 1 && t('risks.more', { more: risks.length - 1 })}
+            <span className="top-word">{t('play.atRisk')}:</span> {formatRisk(first)}
+            {risks.length > 1 && (
+              <span className="top-word">{t('risks.more', { more: risks.length - 1 })}</span>
+            )}
           </span>
         </ActionButton>
       )}
