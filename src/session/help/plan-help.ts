@@ -71,7 +71,7 @@ class Search {
     return { trial, isWon: trial.world.goal.outcome === 'won', open: open ?? 0 };
   }
 
-  /** Damage that is still in the making, such as a server that is shutting down, can be repaired only afterward. */
+  /** A server that is shutting down can be turned on again only after it is off. */
   private playAfterRest(
     session: Session,
     route: readonly RunStep[],

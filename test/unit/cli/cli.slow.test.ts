@@ -55,7 +55,7 @@ describe('play', () => {
     );
     expect([code, errors]).toEqual([0, '']);
     const result = JSON.parse(out);
-    expect(Object.keys(result)).toEqual(['outcome', 'seed', 'hash', 'report', 'events']);
+    expect(Object.keys(result)).toEqual(['outcome', 'seed', 'hash', 'report', 'findings', 'events']);
     expect(result).toMatchObject({ outcome: 'won', seed: 5, report: { medal: 'gold', seed: 5 } });
     expect(result.hash).toMatch(/^[0-9a-f]{16}$/);
     expect(result.events.at(-1)).toMatchObject({ type: 'level.ended', data: { outcome: 'won' } });
