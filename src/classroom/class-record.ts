@@ -22,6 +22,8 @@ export interface QuizSelection {
   readonly source?: (typeof questionSources)[number] | undefined;
   readonly questionIds?: readonly string[] | undefined;
   readonly questions: number;
+  /** Present if the quiz asks one of the parallel forms. A pretest's answers precede the teaching. */
+  readonly assessment?: 'pretest' | 'posttest' | undefined;
 }
 
 export interface CourseSettings {

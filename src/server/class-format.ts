@@ -37,8 +37,9 @@ function toClassSettings(definition: ClassDefinition): ClassSettings {
       return { ...PLACEHOLDERS, ...common, levelId: examId, levelTitles: titles, exam: { keptUntil } };
     }
     case 'quiz': {
-      const { topics, source, questionIds, questions, ...session } = definition;
-      const quiz = { topics, questions, ...(source && { source }), ...(questionIds && { questionIds }) };
+      const { topics, source, questionIds, questions, assessment, ...session } = definition;
+      const pool = { topics, questions, ...(source && { source }), ...(questionIds && { questionIds }) };
+      const quiz = { ...pool, ...(assessment && { assessment }) };
       return { ...toClassSettings({ ...session, kind: 'exam' }), quiz };
     }
     case 'course': {

@@ -89,6 +89,9 @@ export interface SeatIn<Class extends AnyClass = AnyClass> {
 export const isExamSession = (one: AnyClass | null): one is ExamSession =>
   one?.kind === 'quiz' || one?.kind === 'exam';
 
+/** A pretest precedes the teaching, so its incorrect answers are not mistakes. */
+export const isPretest = (one: AnyClass): boolean => one.kind === 'quiz' && one.assessment === 'pretest';
+
 export const isLabSeat = (seat: SeatIn | null): seat is SeatIn<Lab> => seat?.class.kind === 'lab';
 
 export const isCourseSeat = (seat: SeatIn | null): seat is SeatIn<Course> => seat?.class.kind === 'course';

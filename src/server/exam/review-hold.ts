@@ -1,6 +1,6 @@
 import { getQuizReviewTime } from '#classroom';
 import type { OpenExtension } from '#exam';
-import type { ExamSession } from '../class-kinds.ts';
+import { type ExamSession, isPretest } from '../class-kinds.ts';
 import { AdjustmentStore } from '../course/adjustment-store.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
@@ -8,13 +8,15 @@ import { getSittingLimit, listSittings } from './sittings.ts';
 
 /**
  * Whether the review is still withheld. Unless the instructor releases it, it opens when the session has
- * closed and nobody can take the exam any longer.
+ * closed and nobody can take the exam any longer. The review of a pretest never opens.
  */
 export async function isReviewHeld(
   store: ClassStore,
   exams: HostedExamService,
   session: ExamSession,
 ): Promise<boolean> {
+  // Each form of a pretest is the posttest of the other half of the class.
+  if (isPretest(session)) return true;
   const { holdReview, isReviewReleased, until } = await exams.settings(session.id);
   const isWithheld =
     session.kind === 'quiz' ? getQuizReviewTime(session.grading) === 'afterClose' : holdReview;
