@@ -1,0 +1,60 @@
+import { loadModule } from 'virtual:learning-path';
+import type { CauseKind, Command } from '#domain';
+import { moduleRoute } from '../routes/module-route.ts';
+import { findModule, findModuleOfLevel } from './course-order.ts';
+import { TOPICS } from './topics.ts';
+
+/** A finding, of which the ID is enough. The other fields select a more specific topic. */
+export interface TopicSubject {
+  readonly id: string;
+  readonly step?: Command | null;
+  /** The kind of the cause that was not fixed. */
+  readonly causeKind?: CauseKind | undefined;
+}
+
+const topicsByKey = new Map(
+  Object.entries(TOPICS).flatMap(([topic, contents]) =>
+    Object.entries(contents).flatMap(([group, names]: [string, readonly (string | number)[]]) =>
+      names.map((name): [string, string] => [`${group}.${name}`, topic]),
+    ),
+  ),
+);
+
+const findTopic = (group: string, name: string | number | undefined) => topicsByKey.get(`${group}.${name}`);
+
+/** Returns the main topic of a built-in level, or null for a custom level. */
+export const findTopicOfLevel = (levelId: string): string | null =>
+  (findModuleOfLevel(levelId) && findTopic('lab', Number.parseInt(levelId, 10))) ?? null;
+
+export const findTopicOfPage = (page: string | undefined): string | null => findTopic('page', page) ?? null;
+
+function findSpecificTopic({ id, step, causeKind }: TopicSubject): string | undefined {
+  const [group = '', name] = id.split('.');
+  if (name === undefined) return findTopic('other', id);
+  if (group === 'cause') return findTopic(group, causeKind);
+  if (group === 'step' && step?.type === 'connectCable') return findTopic(group, step.cableKind);
+  return findTopic(group === 'outage' ? 'step' : group, name);
+}
+
+/**
+ * Returns the topic that teaches how to avoid a finding, or else the main topic of its level. A module that needs no
+ * other uses only its own topics. Null only in a custom level.
+ */
+export function findTopicOfFinding(finding: TopicSubject, levelId: string): string | null {
+  const specific = findSpecificTopic(finding);
+  const module = findModuleOfLevel(levelId);
+  const isOutside = module?.standalone === true && specific?.startsWith(`${module.id}/`) === false;
+  return specific === undefined || isOutside ? findTopicOfLevel(levelId) : specific;
+}
+
+/** Loads a topic's slide and the route to it. Returns null if this release has no such slide. */
+export async function loadTopicSlide(topic: string) {
+  const [moduleId = '', screenId] = topic.split('/');
+  const screens = findModule(moduleId) === undefined ? [] : (await loadModule(moduleId)).introduction;
+  const screen = screens.find(({ id }) => id === screenId);
+  if (screen === undefined) return null;
+  const route = moduleRoute(moduleId, 'introduction', { page: screens.indexOf(screen) + 1 });
+  return { screen, route };
+}
+
+export type TopicSlide = NonNullable<Awaited<ReturnType<typeof loadTopicSlide>>>;
