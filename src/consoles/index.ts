@@ -1,4 +1,5 @@
 export { listProgramDescriptions, windowsErrorCodes } from '#prompt';
+export { ClusterObjectCloseUp } from './cluster-administrator/cluster-object-close-up.tsx';
 export { ReadOnlyClusterAdministrator } from './cluster-administrator/read-only-cluster-administrator.tsx';
 export { preloadConsoles } from './consoles.ts';
 export { setInitialConsole } from './desktop/desktop-store.ts';

@@ -53,7 +53,10 @@ function explain(finding: Finding, context: FindingContext): readonly [fact: str
         describeWeaknessFix(finding.weakness, translate),
       ];
     case 'exposure':
-      return [`${describeWeakness(finding.weakness, translate)}.`, say('exposure')];
+      return [
+        `${describeWeakness(finding.weakness, translate)}. ${say('exposure')}`,
+        describeWeaknessFix(finding.weakness, translate),
+      ];
     case 'unfixedCause':
       return finding.wasFixed
         ? [say('reverted', { name: nameCause(finding.cause) }), say('checkRepairs')]
@@ -76,7 +79,9 @@ function explain(finding: Finding, context: FindingContext): readonly [fact: str
       return [part === null ? unmet : describeMissingPart(part, translate), propose('step', finding.step)];
     }
     case 'ownOutage':
-      return finding.isOverrun ? [say('overrun', cost), say('prepare')] : [say('needlessOutage', cost), ''];
+      return finding.isOverrun
+        ? [say('overrun', cost), say('prepare')]
+        : [say('needlessOutage', cost), say('avoidOutage')];
     case 'costlyAction':
       return [say('prolonged', cost), ''];
     case 'lateRepair': {

@@ -41,7 +41,7 @@ export { formatJobName } from './job-text.ts';
 export { describeMissingPart } from './missing-part-text.ts';
 export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts';
 export { formatPortLabel } from './port-label.ts';
-export { describeProblem } from './problem-text.ts';
+export { describeProblem, nameProblem } from './problem-text.ts';
 export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
 export { describeResourceFailure } from './resource-failure-text.ts';
 export { resourceTypeTextKeys } from './resource-type-text.ts';

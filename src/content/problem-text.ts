@@ -42,3 +42,10 @@ export function describeProblem(problem: Problem, translate: Translate): string 
     ? translate(`hints:weakness.${problem.weakness}`, { subject })
     : describeMissingPart(problem.deviation, translate);
 }
+
+/** Names a problem whether or not it is still present, as in "Power loss (NODE1)". */
+export function nameProblem(problem: Problem, translate: Translate): string {
+  if (problem.kind !== 'fault') return describeProblem(problem, translate);
+  const kind = localizeEnumValue('faultKind', problem.faultKind, translate);
+  return problem.hit === '' ? kind : `${kind} (${formatPortLabel(problem.hit, translate)})`;
+}

@@ -101,9 +101,12 @@ export {
   type Trial,
 } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
+export { findSaving, getRetryTime, type Saving } from './findings/finding-replay.ts';
 export type { Finding } from './findings/finding-types.ts';
-export { listFindings } from './findings/list-findings.ts';
-export { findWaiting, listAvoidableOutages } from './findings/lost-time.ts';
+export { listFindings, reviewActions } from './findings/list-findings.ts';
+export { type Fix, listFixes } from './findings/list-fixes.ts';
+export { locateCause, locateFinding, locateProblem, type Place } from './findings/locate-finding.ts';
+export { listAvoidableOutages } from './findings/lost-time.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
 export {

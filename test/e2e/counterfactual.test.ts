@@ -13,7 +13,7 @@ import { playNeedlessRestart } from '../support/timed-run.ts';
 it('the debrief of a case explains the cause, the clues, the fix and the mistake', async () => {
   const page = await sharedDesktopPage();
   await importRun(page, playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' }));
-  const mistake = page.getByRole('region', { name: 'Your costliest mistake' });
+  const mistake = page.getByRole('region', { name: 'Findings' });
   await mistake.getByText('Restart a computer: NODE1').waitFor();
   const headings = await page
     .locator('#debrief-lessons')
@@ -26,7 +26,7 @@ it('the debrief of a case explains the cause, the clues, the fix and the mistake
   expect(causes).toContain('You named the right cause but the wrong component.');
   expect(causes).toContain('Windows stopped responding (NODE2)');
   expect(await findScreenProblems(page, 'debrief of a case')).toEqual([]);
-  await mistake.getByRole('button', { name: 'Show on timeline' }).press('Enter');
+  await mistake.getByRole('button', { name: 'Show on timeline' }).first().press('Enter');
   expect(await page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuenow')).toBe('0');
   expect(pageProblems(page)).toEqual([]);
 });
@@ -38,10 +38,13 @@ it('the debrief lists the paused node first and replays the failure with that we
   runScript(session, withoutResume, level.setup.deadlineMs + 1);
   const page = await sharedDesktopPage();
   await importRun(page, session);
-  const first = page.getByRole('region', { name: 'Avoidable downtime' }).getByRole('listitem');
+  const first = page
+    .getByRole('region', { name: 'Findings' })
+    .getByRole('listitem')
+    .filter({ hasText: 'That made the outage longer.' });
   await first.getByText('your run has 856 user-minutes of downtime instead of 103,247.').waitFor();
-  expect(await first.first().textContent()).toContain('NODE2 was paused (from the start).');
-  await first.getByRole('button', { name: 'Try it' }).click();
+  expect(await first.first().textContent()).toContain('NODE2 was paused.');
+  await first.getByRole('button', { name: 'Try it with the fix' }).click();
   await skipButton(page).waitFor();
   // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
   const close = page.getByRole('button', { name: 'Close incident…' });

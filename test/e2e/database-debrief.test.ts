@@ -36,7 +36,7 @@ it('blames lost mail on the repair of a bad page, and the outage on the dismount
   const { session } = repairBadPage();
   session.advanceTo(ms(session.level.setup.deadlineMs));
   const page = await openRun(session);
-  const card = page.getByRole('region', { name: 'Your costliest mistake' });
+  const card = page.getByRole('region', { name: 'Findings' });
   await card.getByRole('progressbar').waitFor({ state: 'detached' });
   expect(await card.getByRole('listitem').allTextContents()).toEqual([
     expect.stringContaining('eseutil /p'),

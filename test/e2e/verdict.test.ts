@@ -35,17 +35,16 @@ function playHardReset(): Session {
 }
 
 it.each([
-  [
-    'perfect play',
-    () => play('00-first-five-minutes'),
-    'Your downtime did not exceed par, the allowance for this run.',
-  ],
+  ['perfect play', () => play('00-first-five-minutes'), 'What you found and fixed'],
+  ['a solved case', () => play('06-somebody-elses-cluster'), 'Node paused (NODE2)'],
+  ['a lost lab', () => play('02-two-of-everything', 'forgets-the-array'), 'power supply 2 of ARRAY1'],
   ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'had no anti-affinity class'],
   ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
 ] as const)('the debrief of %s fits one screen in both languages', async (name, playRun, statement) => {
   const page = await sharedGamePage('#/course');
   await importText(page, JSON.stringify(playRun().save()));
-  await page.getByText(statement).waitFor();
+  await page.locator('.debrief-lead > :first-child').getByText(statement).waitFor();
+  await page.locator('.place-figure :is(canvas, .cluster-state-view)').waitFor();
   expect(await findScreenProblems(page, `verdict on ${name}`)).toEqual([]);
   await page.setViewportSize(SCREEN);
   for (const language of ['de', 'en'] as const) {
@@ -108,10 +107,15 @@ it('counts the weaknesses in the wrap-up, and names each with its command in the
   await button(page, 'Close without a diagnosis').press('Enter');
   await page.getByRole('link', { name: 'View debrief' }).press('Enter');
   await page.getByText('Weakness left behind: Failover was disabled for the “EVS1” group').waitFor();
-  await page
-    .getByText(/you chose “Change group properties: EVS1”\. Set a failover threshold above 0/)
+  const finding = page.getByRole('region', { name: 'To earn gold' });
+  await finding
+    .getByText(/you chose “Change group properties: EVS1”.*Set a failover threshold above 0/)
     .waitFor();
+  await finding.locator('[aria-selected="true"]', { hasText: 'EVS1' }).waitFor();
   expect(await findScreenProblems(page, 'verdict with a weakness')).toEqual([]);
+  await button(page, 'Retry from just before').press('Enter');
+  await page.locator('.play .top').waitFor();
+  expect(await page.getByText('Your changes left 1 new weakness').count()).toBe(0);
 });
 
 it('lets a keyboard user fix a weakness in the wrap-up and close the incident', async () => {

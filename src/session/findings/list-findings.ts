@@ -6,7 +6,7 @@ import { findLogEntry } from '../recorded-run.ts';
 import type { Session } from '../session-types.ts';
 import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
-import { listLostTime, type Replays } from './lost-time.ts';
+import { listLostTime, listReplayedFindings, type Replays } from './lost-time.ts';
 import { listObstacles, listOpenCauses, listUndoneObjectives, namesOnlyConsequence } from './open-work.ts';
 
 function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): readonly Finding[] {
@@ -69,4 +69,18 @@ export function listFindings(session: Session, replays: Replays | null): readonl
   if (replays === null) return removeRepeats([...reasons, ...others]);
   const lostTime = listLostTime(session, report, replays);
   return removeRepeats([...reasons, ...others, ...lostTime, ...obstacles, ...listDiagnosis(report)]);
+}
+
+/**
+ * Lists the findings, and then what added downtime without costing a medal. For a run in progress, it reveals no
+ * cause and no step of the solution.
+ */
+export function reviewActions(session: Session, replays: Replays | null): readonly Finding[] {
+  const report = session.report();
+  const { costly = [], exposures = [] } = replays === null ? {} : listReplayedFindings(replays);
+  const findings =
+    report.outcome === 'running'
+      ? [...listConduct(session, report), ...listWeaknesses(session, report)].filter(({ action }) => action)
+      : listFindings(session, replays);
+  return removeRepeats([...findings, ...costly, ...exposures]);
 }

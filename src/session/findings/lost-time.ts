@@ -20,17 +20,23 @@ export function listAvoidableOutages({ assessment }: ScoreReport) {
 }
 
 /** Says why users waited for the trainee, if that accounts for most of a completed run's downtime above par. */
-export function findWaiting(session: Session, report: ScoreReport): Finding | null {
+function findWaiting(session: Session, report: ScoreReport): Finding | null {
   const userMs = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
   const excess = report.lostUserMs - (report.floorUserMs ?? 0);
   if (userMs <= excess / 2 || report.outcome === 'lost') return null;
   const late = findLateRepair(session);
+  const { goal, ledger } = session.frame().world;
+  const [longest] = ledger.entries
+    .filter(({ kind }) => kind === 'diagnosis')
+    .toSorted((a, b) => b.to - b.from - (a.to - a.from));
+  const moment = longest && { at: Math.max(0, longest.from) };
   return late === undefined
-    ? createFinding({ kind: 'waiting', userMs, isCase: session.frame().world.goal.incident !== undefined })
+    ? createFinding({ kind: 'waiting', userMs, isCase: goal.incident !== undefined }, moment)
     : createFinding({ kind: 'lateRepair', fault: late.fault }, { at: late.nextFaultAt });
 }
 
-function listIncidentFindings(session: Session, report: ScoreReport, { mistakes, spared }: Replays) {
+/** Lists the actions and the weaknesses without which a replay has less downtime. */
+export function listReplayedFindings({ mistakes, spared }: Replays) {
   const costly = mistakes
     .filter(({ lostUserMinutes, without }) => without < lostUserMinutes)
     .map((one) =>
@@ -40,7 +46,12 @@ function listIncidentFindings(session: Session, report: ScoreReport, { mistakes,
     ({ weakness, subject, outage }) =>
       createFinding({ kind: 'exposure', weakness: { weakness, subject } }, { at: Math.max(0, outage - 1) }),
   );
-  if (explainsExcessDowntime(mistakes[0], report)) return [...costly, ...exposures];
+  return { costly, exposures };
+}
+
+function listIncidentFindings(session: Session, report: ScoreReport, replays: Replays) {
+  const { costly, exposures } = listReplayedFindings(replays);
+  if (explainsExcessDowntime(replays.mistakes[0], report)) return [...costly, ...exposures];
   return [...exposures, ...[findWaiting(session, report) ?? []].flat(), ...costly];
 }
 

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
-import { getLevelActivity } from '#session';
+import { getLevelActivity, listFixes } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
@@ -24,6 +24,7 @@ import { createEventFormatter } from './event-formatter.ts';
 import { FailureTestCard } from './failure-test-card.tsx';
 import { findCostliestInjectedFault } from './injected-faults.ts';
 import { LazyReadingList } from './lazy-reading-list.tsx';
+import { FirstFindingCard, FixesCard } from './lead-card.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
 import { RecordCard } from './record-card.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
@@ -49,7 +50,7 @@ export function DebriefView(props: DebriefViewProps) {
   );
 }
 
-/** Shows a run's timeline, lesson and verdict. The replay and the details open on request. */
+/** Shows a run's first finding, timeline, lesson and verdict. The replay and the details open on request. */
 function LabDebrief(props: DebriefViewProps) {
   const { session, mode, back, classRun } = props;
   const { t, i18n } = useTranslation('debrief');
@@ -89,6 +90,18 @@ function LabDebrief(props: DebriefViewProps) {
   const { reference } = replays;
   const nameCause = (id: string) =>
     findings?.flatMap((one) => (one.cause.id === id ? formatCauseName(one) : []))[0] ?? id;
+  const run = { session, world, report, titleOf, nameCause };
+  const fixes = useMemo(() => (report.medal === 'gold' ? listFixes(session) : []), [session, report]);
+  const hasFinding = isOver && report.medal !== 'gold' && report.assessment !== undefined;
+  const hasLeadCard = hasFinding || (isOver && fixes.length > 0);
+  const scores = isOver && !endedBeforeService(report) && (
+    <>
+      <DowntimeCard report={report} horizonMs={session.level.horizonMs} />
+      {report.realTime && report.assessment !== undefined && (
+        <RecordCard session={session} report={report} showsRecord={back === undefined && canFork === true} />
+      )}
+    </>
+  );
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
@@ -100,6 +113,17 @@ function LabDebrief(props: DebriefViewProps) {
         />
         {classRun?.panel}
         <div className="debrief-lead">
+          {hasFinding ? (
+            <FirstFindingCard
+              run={run}
+              search={replays.search}
+              onShow={showOnTimeline}
+              onRetry={canFork && back === undefined ? resumeFrom : null}
+              isGraded={!isSolo}
+            />
+          ) : (
+            isOver && <FixesCard run={run} fixes={fixes} />
+          )}
           <Card as="section" id="debrief-timeline" className="debrief-card" aria-labelledby="timeline-title">
             <DebriefTimeline
               world={world}
@@ -139,26 +163,11 @@ function LabDebrief(props: DebriefViewProps) {
           {isOver && (
             <div className="debrief-summary">
               <LessonSummary {...review} />
-              <Verdict
-                run={{ session, world, report, titleOf, nameCause }}
-                search={replays.search}
-                onShow={showOnTimeline}
-                onRetry={isSolo ? resumeFrom : undefined}
-              />
+              <Verdict run={run} />
+              {hasLeadCard && scores}
             </div>
           )}
-          {isOver && !endedBeforeService(report) && (
-            <div className="debrief-scores">
-              <DowntimeCard report={report} horizonMs={session.level.horizonMs} />
-              {report.realTime && report.assessment !== undefined && (
-                <RecordCard
-                  session={session}
-                  report={report}
-                  showsRecord={back === undefined && canFork === true}
-                />
-              )}
-            </div>
-          )}
+          {scores && !hasLeadCard && <div className="debrief-scores">{scores}</div>}
         </div>
         {props.children}
         <div className="debrief-sections">
@@ -167,7 +176,7 @@ function LabDebrief(props: DebriefViewProps) {
             <LazyReadingList world={world} search={replays.search} />
           </DebriefSection>
           <DebriefSection {...section('actions')}>
-            <ActionCards {...review} canFork={canFork === true} />
+            <ActionCards {...review} run={run} canFork={canFork === true} />
           </DebriefSection>
           {offersFailureTest(session.level, world, mode) && (
             <DebriefSection {...section('failureTest')}>

@@ -78,7 +78,7 @@ export function LessonSummary(props: LessonSummaryProps) {
           </p>
         ))}
       </GlossaryScope>
-      {others.length > 0 && (
+      {others.length > 0 && props.report.medal !== 'gold' && (
         <p className="debrief-when">
           {t('lessons.otherCauses', {
             count: others.length,

@@ -7,17 +7,17 @@ import { lazyView } from '#ui';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { ApproachesCard } from './approaches-card.tsx';
-import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import { describeColleagueMistakes } from './colleague-mistakes.ts';
 import type { EventFormatter } from './event-formatter.ts';
+import { FindingsCard } from './findings-card.tsx';
 import { describeInjectedFaults, sumInjectedDowntime } from './injected-faults.ts';
 import { selectSummary } from './lesson-summary.tsx';
-import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnresolvedProblems } from './unresolved-problems.ts';
 import type { ReplayResults } from './use-replays.ts';
+import type { JudgedRun } from './verdict-text.ts';
 
 const ProposalReview = lazyView(async () => (await import('./proposal-review.tsx')).ProposalReview);
 
@@ -90,12 +90,11 @@ export function LessonCards(props: Props) {
 }
 
 /** Shows what the trainee's actions and omissions cost, and compares the run with other approaches. */
-export function ActionCards(props: Props & { readonly canFork: boolean }) {
+export function ActionCards(props: Props & { readonly run: JudgedRun; readonly canFork: boolean }) {
   const { world, report, text, reference } = props;
   return (
     <>
-      <MistakesCard {...props} />
-      <AvoidableDowntimeCard {...props} />
+      <FindingsCard {...props} />
       <ApproachesCard
         text={text}
         report={report}

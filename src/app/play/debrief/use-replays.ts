@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Session } from '#session';
+import type { RunAnalysis, Session } from '#session';
 import { prepareHistory } from '../../game/history/prepare-history.ts';
 import type { ReferenceTimeline, ReplayRequest, ReplayWorkerMessage } from './debrief-worker.ts';
 
@@ -7,6 +7,14 @@ import type { ReferenceTimeline, ReplayRequest, ReplayWorkerMessage } from './de
 export type CounterfactualSearchState =
   | { readonly kind: 'searching'; readonly share: number }
   | Extract<ReplayWorkerMessage, { kind: 'found' | 'failed' }>;
+
+const NO_RESULTS = { mistakes: [], spared: [] };
+
+/** Returns what findings can be derived from, or null while the search is running. */
+export const getReplays = (
+  search: CounterfactualSearchState,
+): Pick<RunAnalysis, 'mistakes' | 'spared'> | null =>
+  search.kind === 'searching' ? null : search.kind === 'found' ? search : NO_RESULTS;
 
 /** The results received from the replay worker so far. */
 export interface ReplayResults {

@@ -145,15 +145,13 @@ export function listAnswers(run: JudgedRun): readonly VerdictAnswer[] {
   ];
 }
 
-/** Writes a finding for the debrief, whose verdict has already named any unsafe action or weakness. */
-export function formatFinding(finding: Finding, run: Omit<JudgedRun, 'session' | 'report'>): string {
-  const text = describeFinding(finding, {
-    translate,
-    formatTime: (at) => formatSimulatedClock(run.world, at),
-    formatUserMinutes,
-    nameObjective: run.titleOf,
-    nameCause: run.nameCause,
-  });
-  const isNamed = finding.kind === 'unsafeAct' || finding.kind === 'weakness';
-  return joinFindingText(isNamed ? { ...text, fact: '' } : text);
-}
+export const formatFinding = (finding: Finding, run: JudgedRun): string =>
+  joinFindingText(
+    describeFinding(finding, {
+      translate,
+      formatTime: (at) => formatSimulatedClock(run.world, at),
+      formatUserMinutes,
+      nameObjective: run.titleOf,
+      nameCause: run.nameCause,
+    }),
+  );

@@ -1,56 +1,21 @@
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
 import { formatPercent } from '#i18n';
 import { DAY_MS } from '#kernel';
-import { listFindings } from '#session';
-import { CodeText } from '../../shell/code-text.tsx';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
-import type { CounterfactualSearchState } from './use-replays.ts';
-import {
-  formatFinding,
-  formatUserMinutes,
-  type JudgedRun,
-  listAnswers,
-  type VerdictAnswer,
-} from './verdict-text.ts';
+import { formatUserMinutes, type JudgedRun, listAnswers } from './verdict-text.ts';
 import './verdict.css';
 
 const signs: Readonly<Record<Medal, string>> = { gold: '✓', silver: '◆', bronze: '◆', none: '✕' };
 
-/** How long before an action a retry resumes the run. */
-const RETRY_LEAD_MS = 10_000;
-
-interface VerdictProps {
-  readonly run: JudgedRun;
-  readonly search: CounterfactualSearchState;
-  readonly onShow: (at: number) => void;
-  /** Resumes the run from a time. Absent if the run belongs to a class or to someone else. */
-  readonly onRetry: ((at: number) => Promise<void>) | undefined;
-}
-
-/** Shows the four answers, and the first finding of a run that missed gold. */
-export function Verdict(props: VerdictProps) {
-  const { t } = useTranslation('debrief');
-  const { run } = props;
-  const { report } = run;
-  if (report.assessment === undefined) return <p className="app-notice">{t('verdict.earlierRules')}</p>;
-  return (
-    <>
-      <AnswersCard answers={listAnswers(run)} />
-      {report.medal !== 'gold' && <AdviceCard {...props} />}
-    </>
-  );
-}
-
 /** Lists the answers to the four questions that decide the medal. */
-function AnswersCard({ answers }: { readonly answers: readonly VerdictAnswer[] }) {
+export function Verdict({ run }: { readonly run: JudgedRun }) {
   const { t } = useTranslation('debrief');
+  if (run.report.assessment === undefined) return <p className="app-notice">{t('verdict.earlierRules')}</p>;
   return (
     <SectionCard className="debrief-card" title={t('verdict.title')}>
       <ol className="verdict-answers">
-        {answers.map(({ question, limit, title, detail }) => (
+        {listAnswers(run).map(({ question, limit, title, detail }) => (
           <li key={question} data-limit={limit}>
             <span aria-hidden="true">{signs[limit]}</span>
             <p>
@@ -125,43 +90,5 @@ function AccountBar(props: {
         <i style={{ insetInlineStart: toWidth(parUserMs) }} />
       </div>
     </div>
-  );
-}
-
-const NO_REPLAY_RESULTS = { mistakes: [], spared: [] };
-
-/** Shows the finding that mattered most, with buttons for its moment. */
-function AdviceCard({ run, search, onShow, onRetry }: VerdictProps) {
-  const { t } = useTranslation('debrief');
-  const { session, report } = run;
-  const replays = search.kind === 'searching' ? null : search;
-  const [finding] = useMemo(
-    () => listFindings(session, replays?.kind === 'failed' ? NO_REPLAY_RESULTS : replays),
-    [session, replays],
-  );
-  if (finding === undefined && report.floorUserMs === null) return null;
-  const at = finding?.at ?? null;
-  const fallback = t(replays === null ? 'spared.searching' : 'verdict.advice.compare');
-  const hasSteps = finding?.kind === 'unfixedCause' || report.outcome === 'lost';
-  return (
-    <SectionCard
-      className="debrief-card verdict-advice"
-      title={t(report.outcome === 'won' ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
-    >
-      <p aria-live="polite">
-        <CodeText text={finding === undefined ? fallback : formatFinding(finding, run)} />
-        {hasSteps && ` ${t('verdict.advice.steps')}`}
-      </p>
-      {at !== null && (
-        <div className="app-row">
-          <ActionButton onPress={() => onShow(at)}>{t('verdict.advice.watch')}</ActionButton>
-          {onRetry !== undefined && at > 0 && (
-            <ActionButton onPress={() => void onRetry(Math.max(0, at - RETRY_LEAD_MS))}>
-              {t('verdict.advice.retry')}
-            </ActionButton>
-          )}
-        </div>
-      )}
-    </SectionCard>
   );
 }

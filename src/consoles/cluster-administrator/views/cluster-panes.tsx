@@ -178,7 +178,7 @@ interface ObjectListProps {
 
 type IdentifiedRow = ListRow & { readonly id: string };
 
-function ObjectList(props: ObjectListProps): ReactNode {
+export function ObjectList(props: ObjectListProps): ReactNode {
   const { label, list, selectedKey, onSelect, multiple, menuOf, onOpen } = props;
   const { t } = useTranslation('consoles-cluadmin');
   const rows = list.rows.map((row): IdentifiedRow => ({ ...row, id: row.key }));

@@ -1,0 +1,113 @@
+import { type ReactNode, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeWeakness, nameProblem } from '#content';
+import type { World } from '#domain';
+import { translate } from '#i18n';
+import { ms } from '#kernel';
+import {
+  type Fix,
+  getRetryTime,
+  listFindings,
+  locateCause,
+  locateFinding,
+  locateProblem,
+  type Place,
+  type Session,
+} from '#session';
+import { prepareHistory } from '../../game/history/prepare-history.ts';
+import { CodeText } from '../../shell/code-text.tsx';
+import { ActionButton } from '../../shell/controls/button.tsx';
+import { SectionCard } from '../../shell/controls/card.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { PlaceFigure } from './place-figure.tsx';
+import { type CounterfactualSearchState, getReplays } from './use-replays.ts';
+import { formatFinding, type JudgedRun } from './verdict-text.ts';
+import './lead-card.css';
+
+/** Shows the place that `locate` finds in the run's state at the time `at`, or at its end. */
+function MomentFigure(props: {
+  readonly session: Session;
+  readonly at: number | null;
+  readonly locate: (world: World) => Place | null;
+}) {
+  const { session, at } = props;
+  const load = async () =>
+    at === null || (await prepareHistory(session)) !== null ? session.frame().world : session.worldAt(ms(at));
+  const world = useResolvedValue(load, String(at));
+  const place = world && props.locate(world);
+  return world && place && <PlaceFigure session={session} world={world} place={place} />;
+}
+
+function LeadCard(props: { readonly title: string; readonly tone: string; readonly children: ReactNode }) {
+  return (
+    <SectionCard className={`debrief-card lead-card lead-card-${props.tone}`} title={props.title}>
+      {props.children}
+    </SectionCard>
+  );
+}
+
+/** Opens the debrief of a run that missed gold with the finding that mattered most (F3). */
+export function FirstFindingCard(props: {
+  readonly run: JudgedRun;
+  readonly search: CounterfactualSearchState;
+  readonly onShow: (at: number) => void;
+  /** Resumes the run from a time. Null if it belongs to someone else, or cannot be continued in this browser. */
+  readonly onRetry: ((at: number) => Promise<void>) | null;
+  readonly isGraded: boolean;
+}) {
+  const { t } = useTranslation('debrief');
+  const { run, search, onShow, onRetry } = props;
+  const { session, report } = run;
+  const replays = getReplays(search);
+  const [finding] = useMemo(() => listFindings(session, replays), [session, replays]);
+  const title = t(report.outcome === 'won' ? 'lead.forGold' : 'lead.toComplete');
+  if (finding === undefined)
+    return (
+      <LeadCard title={title} tone="warning">
+        <p aria-live="polite">{t(replays === null ? 'spared.searching' : 'lead.compare')}</p>
+      </LeadCard>
+    );
+  const { at } = finding;
+  return (
+    <LeadCard title={title} tone="warning">
+      <p aria-live="polite">
+        <CodeText text={formatFinding(finding, run)} />
+      </p>
+      <MomentFigure session={session} at={at} locate={(world) => locateFinding(world, finding)} />
+      <div className="app-row">
+        {onRetry !== null && (
+          <ActionButton size="small" onPress={() => void onRetry(getRetryTime(session, finding))}>
+            {t(props.isGraded ? 'lead.retryUngraded' : 'lead.retry')}
+          </ActionButton>
+        )}
+        {at !== null && (
+          <ActionButton size="small" kind="quiet" onPress={() => onShow(at)}>
+            {t('lead.watch')}
+          </ActionButton>
+        )}
+      </div>
+    </LeadCard>
+  );
+}
+
+function describeFix(fix: Fix, { nameCause }: JudgedRun): string {
+  if (fix.kind === 'cause') return nameCause(fix.cause);
+  const { problem } = fix;
+  return problem.kind === 'weakness' ? describeWeakness(problem, translate) : nameProblem(problem, translate);
+}
+
+/** Opens the debrief of a gold run with what the trainee found and fixed (F3). */
+export function FixesCard({ run, fixes }: { readonly run: JudgedRun; readonly fixes: readonly Fix[] }) {
+  const { t } = useTranslation('debrief');
+  const [first] = fixes;
+  const lines = [...new Set(fixes.map((fix) => describeFix(fix, run)))];
+  if (first === undefined) return null;
+  const locate = (world: World) =>
+    first.kind === 'cause' ? locateCause(world, first.cause) : locateProblem(world, first.problem);
+  return (
+    <LeadCard title={t('lead.fixed')} tone="good">
+      <p>{lines.join(' · ')}</p>
+      <MomentFigure session={run.session} at={first.at} locate={locate} />
+    </LeadCard>
+  );
+}

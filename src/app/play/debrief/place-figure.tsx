@@ -1,0 +1,65 @@
+import { Suspense, useEffect, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { fullDisclosure, selectDevice } from '#cluster-view';
+import type { World } from '#domain';
+import type { Place, Session } from '#session';
+import { lazyView } from '#ui';
+import { createFrozenSession } from '../../game/frozen-session.ts';
+import { getSelectionStore } from '../../game/selection.ts';
+import { ErrorBoundary } from '../../shell/error-boundary.tsx';
+import { useRoomScene } from '../rack-room/use-room-scene.ts';
+import { formatSimulatedClock } from '../room/clock-text.ts';
+import { loadConsoles } from '../room/load-consoles.ts';
+
+const ClusterObjectCloseUp = lazyView(async () => (await loadConsoles()).ClusterObjectCloseUp);
+
+interface Props<P extends Place = Place> {
+  readonly session: Session;
+  readonly world: World;
+  readonly place: P;
+}
+
+/** Shows one device in the rack, or one object in Cluster Administrator, as it was in `world`. */
+export function PlaceFigure({ session, world, place }: Props) {
+  const { t } = useTranslation('debrief');
+  const time = formatSimulatedClock(world, world.now);
+  const caption = t(place.view === 'rack' ? 'moment.room' : 'moment.cluster', { time });
+  return (
+    <figure className="place-figure">
+      {/* The text beside it says the same, and the replay offers both views with their controls. */}
+      <div className="place-figure-view" inert>
+        <ErrorBoundary name={caption}>
+          <Suspense>
+            {place.view === 'rack' ? (
+              <RackCloseUp session={session} world={world} place={place} />
+            ) : (
+              <ClusterObjectCloseUp world={world} id={place.id} label={caption} />
+            )}
+          </Suspense>
+        </ErrorBoundary>
+      </div>
+      <figcaption className="debrief-when">{caption}</figcaption>
+    </figure>
+  );
+}
+
+const ignore = () => {};
+const WATCH_ONLY = {
+  isReadOnly: true,
+  onOpenScreen: ignore,
+  onUnavailable: ignore,
+  onSideChange: ignore,
+  onCabling: ignore,
+};
+
+function RackCloseUp({ session, world, place }: Props<Extract<Place, { view: 'rack' }>>) {
+  const { device, part } = place;
+  const snapshot = useMemo(() => createFrozenSession(session, world).session, [session, world]);
+  const { box, scene, trouble } = useRoomScene(snapshot, fullDisclosure, WATCH_ONLY);
+  useEffect(() => {
+    if (scene === null) return;
+    getSelectionStore(snapshot).set(part === null ? selectDevice(world, device) : { kind: 'part', id: part });
+    scene.zoomToDevice(device);
+  }, [scene, snapshot, world, device, part]);
+  return <div className="place-figure-rack" data-unavailable={trouble !== null} ref={box} />;
+}

@@ -1,0 +1,45 @@
+// Tells how to replay a finding: what a replay without it saved, and where to resume the run for practice.
+import type { ExistingWeakness, TimedCommand } from '../counterfactual/counterfactual-types.ts';
+import { listOwnActions } from '../counterfactual/suspect-actions.ts';
+import { getWorldAtLogStart } from '../initial-world.ts';
+import type { Session } from '../session-types.ts';
+import type { Finding } from './finding-types.ts';
+import type { Replays } from './lost-time.ts';
+
+/** The run's downtime in user-minutes, as played and in a replay that follows a finding's advice. */
+export interface Saving {
+  readonly lostUserMinutes: number;
+  readonly without: number;
+  /** The later actions that the replay also omitted. */
+  readonly together: readonly TimedCommand[];
+  /** The weaknesses that the replay fixed. */
+  readonly fixes: readonly ExistingWeakness[];
+}
+
+/** Returns null if no replay shows that the finding cost downtime. */
+export function findSaving(finding: Finding, { mistakes, spared }: Replays): Saving | null {
+  if (finding.kind === 'exposure') {
+    const { weakness, subject } = finding.weakness;
+    const one =
+      spared.find((each) => each.weakness === weakness && each.subject === subject) ?? spared.at(-1);
+    return one ? { ...one, together: [], fixes: one.weakness === 'all' ? one.parts : [one] } : null;
+  }
+  const mistake = mistakes.find(
+    ({ at, command }) => at === finding.at && command.type === finding.action?.type,
+  );
+  if (mistake === undefined || mistake.outage !== undefined || mistake.without >= mistake.lostUserMinutes)
+    return null;
+  return { ...mistake, together: mistake.together ?? [], fixes: [] };
+}
+
+/** How long before an action a retry resumes the run. */
+const LEAD_MS = 10_000;
+
+/** Returns the time from which the trainee can practice a finding. For an omission, it follows their last action. */
+export function getRetryTime(session: Session, finding: Finding): number {
+  const start = Math.max(0, getWorldAtLogStart(session).now);
+  if (finding.kind === 'lateRepair') return Math.max(start, finding.fault.at);
+  if (finding.at !== null && finding.kind !== 'exposure') return Math.max(start, finding.at - LEAD_MS);
+  const end = finding.at ?? session.frame().world.now;
+  return listOwnActions(session).findLast(({ at }) => at < end)?.at ?? start;
+}

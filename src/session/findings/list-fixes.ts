@@ -1,0 +1,73 @@
+import { listFixableWeaknesses, listWeaknesses, type World } from '#domain';
+import { listUnfixedCauses } from '#domain/selectors';
+import { ms } from '#kernel';
+import { listOwnActions } from '../counterfactual/suspect-actions.ts';
+import { getWorldAtLogStart } from '../initial-world.ts';
+import {
+  isProblemPresent,
+  listFaultProblems,
+  type Problem,
+  previewRepair,
+  toWeaknessProblem,
+} from '../repairs/problems.ts';
+import type { Session } from '../session-types.ts';
+
+/** Something that was wrong at the time `at`, and that the trainee then fixed. */
+export type Fix = { readonly at: number } & (
+  | { readonly kind: 'cause'; readonly cause: string }
+  | { readonly kind: 'problem'; readonly problem: Problem }
+);
+
+function listFixedCauses(world: World): readonly Fix[] {
+  const open = listUnfixedCauses(world);
+  return (world.goal.incident?.causes ?? [])
+    .filter((cause) => cause.fixed.length > 0 && cause.occurredAt !== null && !open.includes(cause))
+    .flatMap(({ id, fixedAt }): Fix[] =>
+      fixedAt === null ? [] : [{ kind: 'cause', cause: id, at: fixedAt - 1 }],
+    );
+}
+
+/** Lists the faults that ended after the trainee had responded to them. */
+function listHandledFaults(session: Session): readonly Fix[] {
+  const { events } = session.frame().world;
+  const actions = listOwnActions(session);
+  return events.flatMap((struck) => {
+    if (struck.type !== 'fault.struck') return [];
+    const { fault, hit } = struck.data;
+    const healed = events.findLast((one) => one.type === 'fault.healed' && one.data.fault === fault);
+    const at = Math.max(0, struck.at);
+    if (healed === undefined || !actions.some((one) => at <= one.at && one.at <= healed.at)) return [];
+    return listFaultProblems(session.worldAt(ms(at)))
+      .filter((problem) => problem.kind === 'fault' && problem.hit === hit)
+      .map((problem): Fix => ({ kind: 'problem', problem, at }));
+  });
+}
+
+/** Lists the weaknesses that a lab began with, and that the trainee's actions removed. */
+function listRemovedWeaknesses(session: Session): readonly Fix[] {
+  const start = getWorldAtLogStart(session);
+  const actions = listOwnActions(session);
+  const last = actions.at(-1);
+  // A cluster that is still to be built has nothing to find.
+  if (start.cluster === null || last === undefined) return [];
+  const fixable = listFixableWeaknesses(start);
+  // Any other weakness can also disappear with its object, or repeat a fixable one for a part of the same device.
+  const others = listWeaknesses(start).filter((one) => {
+    if (fixable.some(({ subject }) => one.subject.split('/')[0] === subject)) return false;
+    const repair = previewRepair(start, toWeaknessProblem(one), start).next().value?.command;
+    return actions.some(({ command }) => command.type === repair?.type);
+  });
+  // The lab's own test can bring a weakness back.
+  const worlds = [session.frame().world, session.worldAt(last.at)];
+  return [...fixable, ...others]
+    .map(toWeaknessProblem)
+    .filter((problem) => worlds.some((world) => !isProblemPresent(world, problem)))
+    .map((problem) => ({ kind: 'problem', problem, at: start.now }));
+}
+
+/** Lists what the trainee found and fixed, in order (F3): a case's causes, or else a lab's weaknesses and faults. */
+export function listFixes(session: Session): readonly Fix[] {
+  const { world } = session.frame();
+  if (world.goal.incident !== undefined) return listFixedCauses(world).toSorted((a, b) => a.at - b.at);
+  return [...listRemovedWeaknesses(session), ...listHandledFaults(session)];
+}
