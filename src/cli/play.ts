@@ -189,7 +189,8 @@ function asStep(step: unknown): unknown {
 }
 
 function toJson({ session, help }: PlayedRun, analysis: RunAnalysis): unknown {
-  const report = { ...session.report(), ...analysis };
+  const { wayOut: _wayOut, ...estimates } = analysis;
+  const report = { ...session.report(), ...estimates };
   const { world } = session.frame();
   return {
     outcome: report.outcome,

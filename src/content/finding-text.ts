@@ -34,8 +34,8 @@ export interface FindingText {
 function explain(finding: Finding, context: FindingContext): readonly [fact: string, advice: string] {
   const { translate, formatTime, formatUserMinutes, nameObjective, nameCause } = context;
   const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
-  const propose = (key: string, command: Command | null) =>
-    command === null ? '' : say(key, { action: describeCommand(command, translate) });
+  const propose = (command: Command | null) =>
+    command === null ? '' : say('step', { action: describeCommand(command, translate) });
   const cost = { minutes: 'userMs' in finding ? formatUserMinutes(finding.userMs) : '' };
   switch (finding.kind) {
     case 'mailLoss':
@@ -60,23 +60,26 @@ function explain(finding: Finding, context: FindingContext): readonly [fact: str
     case 'unfixedCause':
       return finding.wasFixed
         ? [say('reverted', { name: nameCause(finding.cause) }), say('checkRepairs')]
-        : [
-            say('unfixed', { name: nameCause(finding.cause) }),
-            propose('step', finding.step) || say('fixCauses'),
-          ];
+        : [say('unfixed', { name: nameCause(finding.cause) }), propose(finding.step) || say('fixCauses')];
     case 'undoneObjective': {
       const fact = say('undone', { name: nameObjective(finding.objective) });
       const part = finding.part === null ? [] : [describeMissingPart(finding.part, translate)];
       return [[fact, ...part].join(' '), say(finding.action === null ? 'recurred' : 'checkObjectives')];
     }
     case 'missingPart':
-      return [describeMissingPart(finding.part, translate), propose('step', finding.step)];
+      return [describeMissingPart(finding.part, translate), propose(finding.step)];
     case 'openProblem':
-      return [describeProblem(finding.problem, translate), propose('repair', finding.repair)];
+      return [describeProblem(finding.problem, translate), propose(finding.step)];
+    case 'deadEnd': {
+      const part = finding.part === null ? [] : [describeMissingPart(finding.part, translate)];
+      return [[say('deadEnd'), ...part].join(' '), say('leaveOut')];
+    }
+    case 'slowRecovery':
+      return [say('slowRecovery'), propose(finding.step)];
     case 'omittedStep': {
       const { objective, part } = finding;
       const unmet = objective === null ? '' : say('unmet', { name: nameObjective(objective) });
-      return [part === null ? unmet : describeMissingPart(part, translate), propose('step', finding.step)];
+      return [part === null ? unmet : describeMissingPart(part, translate), propose(finding.step)];
     }
     case 'ownOutage':
       return finding.isOverrun

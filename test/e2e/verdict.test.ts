@@ -204,3 +204,25 @@ it('does not let the coach wait for a recovery from an injected fault that needs
   const coach = page.locator('.coach').filter({ hasText: 'The cluster cannot recover automatically.' });
   expect(await coach.textContent()).not.toContain('Follow the recovery');
 });
+
+it('lists a repeated mistake on the practice page, with the slide that teaches it', async () => {
+  const page = await sharedGamePage('#/course');
+  for (const [levelId, run] of [
+    ['02-two-of-everything', 'moves-the-only-plug'],
+    ['54-install-exchange', 'forces-power-off'],
+  ] as const) {
+    await page.goto(page.url().replace(/#.*/, '#/course'));
+    await importRun(page, play(levelId, run));
+    await page
+      .getByRole('region', { name: 'Findings' })
+      .getByRole('progressbar')
+      .waitFor({ state: 'detached' });
+  }
+  await page.getByRole('link', { name: 'Practice', exact: true }).click();
+  const list = page.getByRole('region', { name: 'Your recurring mistakes' });
+  await list.getByText('Found in 2 of your runs').waitFor();
+  expect(await list.textContent()).toContain('You cut the power to NODE1');
+  expect(await findScreenProblems(page, 'recurring mistakes')).toEqual([]);
+  await list.getByText(/^Review: /).press('Enter');
+  await page.waitForURL(/introduction/);
+});

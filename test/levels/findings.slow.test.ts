@@ -1,13 +1,26 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { listMistakenStates, type MistakenState } from '#authoring';
 import { describeFinding, joinFindingText } from '#content';
 import { listBuiltInLevelIds } from '#courseware';
 import { createTranslator } from '#courseware/translate';
 import { WRAP_UP_MS } from '#domain/selectors';
 import { translatedLanguageIds } from '#i18n/languages';
-import { exhaust } from '#kernel';
-import { analyzeRunStepwise, type Finding, getLevelActivity, listFindings, runScript } from '#session';
-import { sample } from '../support/sample.ts';
+import { exhaust, ms } from '#kernel';
+import {
+  analyzeRunStepwise,
+  createSession,
+  type Finding,
+  findSaving,
+  followHelp,
+  getLevelActivity,
+  getRetryTime,
+  listFindings,
+  listFixes,
+  locateFinding,
+  runScript,
+  type Session,
+} from '#session';
+import { isFullSweep, sample } from '../support/sample.ts';
 import { getBuiltInLevel } from './support.ts';
 
 const listFaultyRuns = (id: string, seed = 1) =>
@@ -16,7 +29,8 @@ const listFaultyRuns = (id: string, seed = 1) =>
 function finish({ create }: MistakenState) {
   const session = create();
   runScript(session, [], session.level.setup.deadlineMs + WRAP_UP_MS + 1);
-  return { session, findings: listFindings(session, exhaust(analyzeRunStepwise(session))) };
+  const analysis = exhaust(analyzeRunStepwise(session));
+  return { session, analysis, findings: listFindings(session, analysis) };
 }
 
 const play = (id: string, name: string, seed = 1) =>
@@ -35,17 +49,21 @@ const write = (finding: Finding, language: (typeof translatedLanguageIds)[number
 
 describe('the first finding names the mistake, and not what followed from it (F1, F5)', () => {
   it.each([
-    ['00', 'forgets-the-cable', 'step.connectCable', /NIC1 of NODE2/],
+    ['00', 'cables-the-wrong-device', 'step.connectCable', /NIC1 of NODE2/],
     ['01', 'one-feed', 'weakness.singleFeed', /NODE1 does not have two working power feeds/],
     ['01', 'tidies-cables', 'outage.disconnectCable', /neither required nor a covered test/],
     ['02', 'forgets-the-array', 'step.connectCable', /power supply 2 of ARRAY1/],
     ['03', 'the-other-network', 'weakness.heartbeatsOff', /“Public” network carries no heartbeats/],
     ['05', 'reads-for-long', 'waiting', /Find the cause sooner/],
     ['06', 'overlooks-exchange', 'cause.no-exchange', /Install Exchange: NODE2/],
+    ['08', 'forgets-the-forest', 'missing.exchangeNodes', /ForestPrep/],
+    ['10', 'two-editions', 'step.installWindows', /NODE2, Enterprise Edition/],
     ['12', 'dismounts-first', 'overrun.dismountStore', /Prepare everything/],
-    ['16', 'one-owner-only', 'undone.pairs', /must be exactly NODE1, NODE2/],
+    ['16', 'one-owner-only', 'step.setResourceProperties', /Disk S:/],
     ['21', 'one-step-ahead', 'weakness.noAntiAffinity', /made the outage longer/],
+    ['23', 'takes-a-local-quorum', 'deadEnd.createCluster', /could not be completed/],
     ['43', 'deletes-logs', 'mailLoss.deletedLogs', /Move logs instead/],
+    ['44', 'restores-in-place', 'step.moveDataFile', /service sooner/],
     ['51', 'one-feed', 'missing.powerFeeds', /different power feeds/],
     ['61', 'pulls-the-wrong-drive', 'unsafe.unprotectedPart', /drive 4 of ARRAY1/],
   ])('in level %s, %s', (number, name, id, text) => {
@@ -62,18 +80,65 @@ it('gives the same mistake the same ID on every seed (F4)', () => {
   expect(ids).toEqual(Array(3).fill('unsafe.powerCut'));
 });
 
-/** These runs lose their time to a slow way of recovering, which no analysis identifies. */
-const UNEXPLAINED = ['44/restores-in-place', '44/merges-old-mail'];
+it.each([
+  ['02-two-of-everything', 'forgets-the-array', { view: 'rack', part: 'ARRAY1/psu2' }],
+  ['61-replace-a-drive', 'pulls-the-wrong-drive', { view: 'rack', part: 'ARRAY1/bay4' }],
+  ['03-one-road-too-few', 'the-other-network', { view: 'console', id: expect.stringMatching(/^net:/) }],
+])('shows the first finding of %s, %s, where it happened (F3)', (id, name, place) => {
+  const { session, findings } = play(id, name);
+  expect(locateFinding(session.frame().world, findings[0] ?? expect.fail())).toMatchObject(place);
+});
 
-const faultyRuns = listBuiltInLevelIds()
+it.each([
+  ['02-two-of-everything', /singleFeed.*ARRAY1/],
+  ['05-a-log-that-lies', /^\[\{"kind":"cause","cause":"quorum-log"/],
+  ['51-cable-the-cluster', /^\[\]$/],
+])('lists what the solution of %s finds and fixes (F3)', (id, fixes) => {
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  runScript(session, session.level.reference, session.level.setup.deadlineMs + 1);
+  expect(JSON.stringify(listFixes(session))).toMatch(fixes);
+});
+
+const states = listBuiltInLevelIds()
   .filter((id) => getLevelActivity(getBuiltInLevel(id)).score === 'downtime')
-  .flatMap((id) => listFaultyRuns(id).map((state) => [`${id.slice(0, 2)}/${state.name}`, state] as const));
+  .flatMap((id) =>
+    listMistakenStates(getBuiltInLevel(id), 1).map(
+      (state) => [`${id.slice(0, 2)}, ${state.kind} ${state.name}`, state] as const,
+    ),
+  );
 
-it.each(sample(faultyRuns, 11))('explains a result below gold in %s (F1)', (name, state) => {
-  const { session, findings } = finish(state);
-  if (session.report().medal !== 'gold') expect(findings.length > 0).toBe(!UNEXPLAINED.includes(name));
-  const [early = findings[0]] = listFindings(session, null);
-  expect(early).toEqual(findings[0]);
-  for (const language of translatedLanguageIds)
-    for (const finding of findings) expect(write(finding, language)).toMatch(/^(?!.*(\{\{|\w:\w+\.\w)).+/);
+const MEDALS = ['none', 'bronze', 'silver', 'gold'];
+
+/** Retries a finding as the debrief offers, with Help. Returns whether the medal is better or the finding is gone. */
+function isBetterOnRetry(session: Session, finding: Finding): boolean {
+  const retried = followHelp(session.fork(ms(getRetryTime(session, finding)))).session;
+  const [before, after] = [session, retried].map((one) => MEDALS.indexOf(one.report().medal)) as [
+    number,
+    number,
+  ];
+  const listIds = () => listFindings(retried, exhaust(analyzeRunStepwise(retried))).map(({ id }) => id);
+  return after > before || (after === before && !listIds().includes(finding.id));
+}
+
+describe('a result below gold has a finding (F1), whose advice makes the run better (F2)', () => {
+  const results: { readonly name: string; readonly isBetter: boolean }[] = [];
+  afterAll(() => {
+    const others = results.filter(({ isBetter }) => !isBetter).map(({ name }) => name);
+    if (isFullSweep())
+      console.info(`Not better: ${others.length} of ${results.length}. ${others.join('; ')}`);
+  });
+
+  it.each(sample(states, 37))('in level %s', (name, state) => {
+    const { session, analysis, findings } = finish(state);
+    for (const language of translatedLanguageIds)
+      for (const finding of findings) expect(write(finding, language)).toMatch(/^(?!.*(\{\{|\w:\w+\.\w)).+/);
+    if (session.report().medal === 'gold') return;
+    const first = findings[0] ?? expect.fail('no finding');
+    const [early = first] = listFindings(session, null);
+    expect(early).toEqual(first);
+    const isBetter = findSaving(first, analysis) !== null || isBetterOnRetry(session, first);
+    results.push({ name: `${name} (${first.id})`, isBetter });
+    // The other advice is a rule in words, which Help does not always follow.
+    if (analysis.wayOut !== null) expect(isBetter).toBe(true);
+  });
 });

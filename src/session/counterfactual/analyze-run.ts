@@ -1,3 +1,4 @@
+import { findWayOut, type WayOut } from '../findings/way-out.ts';
 import type { Session } from '../session-types.ts';
 import { type CounterfactualProgress, computeCounterfactualsStepwise } from './compute-counterfactuals.ts';
 import type { CounterfactualList, Mistake, NeedlessChange } from './counterfactual-types.ts';
@@ -13,6 +14,7 @@ export interface RunAnalysis {
   readonly spared: CounterfactualList;
   readonly mistakes: readonly Mistake[];
   readonly needlessChanges: readonly NeedlessChange[];
+  readonly wayOut: WayOut | null;
   /** Whether a search reached its limit. Each listed figure is exact, but the lists can be incomplete. */
   readonly isSearchCutShort: boolean;
 }
@@ -36,5 +38,5 @@ export function* analyzeRunStepwise(session: Session): Generator<number, RunAnal
   const spared = yield* asHalf(computeCounterfactualsStepwise(session, budgets.spared), 1);
   const needlessChanges = findNeedlessChanges(session, mistakes, budgets.needlessChanges);
   const isSearchCutShort = Object.values(budgets).some((budget) => budget.isExhausted());
-  return { spared, mistakes, needlessChanges, isSearchCutShort };
+  return { spared, mistakes, needlessChanges, wayOut: findWayOut(session), isSearchCutShort };
 }

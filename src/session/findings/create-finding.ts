@@ -24,7 +24,10 @@ function getId(detail: FindingDetail, action: Command | null): string {
       return `missing.${detail.part.code}`;
     case 'openProblem':
       return getProblemId(detail.problem);
+    case 'deadEnd':
+      return `deadEnd.${action?.type}`;
     case 'omittedStep':
+    case 'slowRecovery':
       return `step.${detail.step.type}`;
     case 'ownOutage':
       return `${detail.isOverrun ? 'overrun' : 'outage'}.${action?.type}`;

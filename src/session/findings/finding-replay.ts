@@ -1,10 +1,10 @@
 // Tells how to replay a finding: what a replay without it saved, and where to resume the run for practice.
 import type { ExistingWeakness, TimedCommand } from '../counterfactual/counterfactual-types.ts';
-import { listOwnActions } from '../counterfactual/suspect-actions.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import type { Finding } from './finding-types.ts';
 import type { Replays } from './lost-time.ts';
+import { findLastActionTime } from './way-out.ts';
 
 /** The run's downtime in user-minutes, as played and in a replay that follows a finding's advice. */
 export interface Saving {
@@ -40,6 +40,5 @@ export function getRetryTime(session: Session, finding: Finding): number {
   const start = Math.max(0, getWorldAtLogStart(session).now);
   if (finding.kind === 'lateRepair') return Math.max(start, finding.fault.at);
   if (finding.at !== null && finding.kind !== 'exposure') return Math.max(start, finding.at - LEAD_MS);
-  const end = finding.at ?? session.frame().world.now;
-  return listOwnActions(session).findLast(({ at }) => at < end)?.at ?? start;
+  return findLastActionTime(session, finding.at ?? session.frame().world.now);
 }

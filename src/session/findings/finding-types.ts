@@ -3,7 +3,7 @@ import type { MissingPart } from '#domain/selectors';
 import type { MailLossCause } from '../counterfactual/counterfactual-types.ts';
 import type { Problem } from '../repairs/problems.ts';
 
-/** What a finding is about. `step` is the first step of the solution for it that the run lacks. */
+/** What a finding is about. `step` is the first command for it that the run lacks. */
 export type FindingDetail =
   /** Mail is missing at the end. `cause` is null if no action of the trainee lost it. */
   | { readonly kind: 'mailLoss'; readonly cause: MailLossCause['kind'] | null }
@@ -20,8 +20,11 @@ export type FindingDetail =
     }
   | { readonly kind: 'undoneObjective'; readonly objective: string; readonly part: MissingPart | null }
   | { readonly kind: 'missingPart'; readonly part: MissingPart; readonly step: Command | null }
-  /** A fault, damage or a weakness kept the run from being completed. `repair` is the start of its repair. */
-  | { readonly kind: 'openProblem'; readonly problem: Problem; readonly repair: Command | null }
+  /** A fault, damage or a weakness kept the run from being completed. */
+  | { readonly kind: 'openProblem'; readonly problem: Problem; readonly step: Command | null }
+  /** The run could be completed until this action, and not afterward. `part` is what it then lacked. */
+  | { readonly kind: 'deadEnd'; readonly part: MissingPart | null }
+  | { readonly kind: 'slowRecovery'; readonly step: Command }
   /** `part` is what followed for the unmet `objective`. */
   | {
       readonly kind: 'omittedStep';

@@ -7,7 +7,13 @@ import type { Session } from '../session-types.ts';
 import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
 import { listLostTime, listReplayedFindings, type Replays } from './lost-time.ts';
-import { listObstacles, listOpenCauses, listUndoneObjectives, namesOnlyConsequence } from './open-work.ts';
+import {
+  listObstacles,
+  listOpenCauses,
+  listSkippedShortcuts,
+  listUndoneObjectives,
+  namesOnlyConsequence,
+} from './open-work.ts';
 
 function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): readonly Finding[] {
   const losses = (dataLoss ? listMailLossCauses(session) : []).map((loss) =>
@@ -58,15 +64,20 @@ export function listFindings(session: Session, replays: Replays | null): readonl
   if (report.outcome === 'won') {
     const isSlow = report.assessment === undefined || getMedalLimits(report).downtime !== 'gold';
     const lostTime = isSlow ? listLostTime(session, report, replays) : [];
+    const isUnexplained = isSlow && replays !== null && [...conduct, ...causes, ...lostTime].length === 0;
+    const shortcuts = isUnexplained ? listSkippedShortcuts(session) : [];
     const diagnosis = isSlow && replays === null ? [] : listDiagnosis(report);
-    return removeRepeats([...conduct, ...causes, ...leftBehind, ...lostTime, ...diagnosis]);
+    return removeRepeats([...conduct, ...causes, ...leftBehind, ...lostTime, ...shortcuts, ...diagnosis]);
   }
   const unmet = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null);
   const losses = unmet?.predicate.kind === 'mailRecovered' ? conduct.filter(({ action }) => action) : [];
-  const obstacles = listObstacles(session);
+  if (replays === null) return removeRepeats([...losses, ...causes]);
+  // An action that closed the way out and was unsafe too is reported as unsafe.
+  const obstacles = listObstacles(session, replays.wayOut).map(
+    (one) => conduct.find(({ action }) => action !== null && action === one.action) ?? one,
+  );
   const reasons = [...losses, ...causes, ...obstacles.filter((one) => !namesOnlyConsequence(one))];
   const others = [...conduct, ...leftBehind];
-  if (replays === null) return removeRepeats([...reasons, ...others]);
   const lostTime = listLostTime(session, report, replays);
   return removeRepeats([...reasons, ...others, ...lostTime, ...obstacles, ...listDiagnosis(report)]);
 }

@@ -64,6 +64,7 @@ function getSubject(world: World, finding: Finding): Subject {
     case 'missingPart':
       return { names: listNames(finding.part.params), command: finding.step };
     case 'omittedStep':
+    case 'slowRecovery':
       return { names: [], command: finding.step };
     case 'lateRepair':
       return { names: listNames(finding.fault.data), command: null };

@@ -11,7 +11,7 @@ import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
 
 /** The results of a run's replays. */
-export type Replays = Pick<RunAnalysis, 'mistakes' | 'spared'>;
+export type Replays = Pick<RunAnalysis, 'mistakes' | 'spared' | 'wayOut'>;
 
 /** Lists the avoidable outages if together they exceed the margin for gold. */
 export function listAvoidableOutages({ assessment }: ScoreReport) {

@@ -17,12 +17,12 @@ import {
   listDamage,
   listFaultProblems,
   type Problem,
-  previewRepair,
   toWeaknessProblem,
 } from '../repairs/problems.ts';
 import type { Session } from '../session-types.ts';
 import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
+import type { WayOut } from './way-out.ts';
 
 /** These say that users or nodes are down, which follows from a mistake and does not name it (F5). */
 const CONSEQUENCES: readonly MissingPartCode[] = [
@@ -52,11 +52,12 @@ function createStepFinder(session: Session): (matches: (step: RunStep) => boolea
   };
 }
 
-const findRepair = (session: Session, problem: Problem): Command | null =>
-  previewRepair(session.frame().world, problem, getWorldAtLogStart(session)).next().value?.command ?? null;
-
-const toOpenProblem = (session: Session, problem: Problem): Finding =>
-  createFinding({ kind: 'openProblem', problem, repair: findRepair(session, problem) });
+/** Whether a command names the device or object that has a problem. */
+function concerns(command: Command, problem: Problem): boolean {
+  const getObject = (name: unknown) => String(name).split('/')[0];
+  const object = getObject(problem.kind === 'fault' ? problem.hit : problem.subject);
+  return Object.values(command).some((value) => getObject(value) === object);
+}
 
 /** Lists the weaknesses and faults behind missing redundancy. Those that the level began with come first. */
 function listRedundancyProblems(session: Session, world: World): readonly Problem[] {
@@ -66,30 +67,46 @@ function listRedundancyProblems(session: Session, world: World): readonly Proble
   return initial.length > 0 || faults.length === 0 ? [...new Set([...initial, ...weaknesses])] : faults;
 }
 
-/** Explains the objective at which a run stopped, or its users who are down. */
-export function listObstacles(session: Session): readonly Finding[] {
+/** Explains the objective at which a run stopped, or its users who are down. Only `wayOut` supplies a step. */
+export function listObstacles(session: Session, wayOut: WayOut | null): readonly Finding[] {
   const { world } = session.frame();
   const current = world.goal.objectives.find((one) => one.metAt === null && isObjectiveUnlocked(world, one));
   const parts = current === undefined ? [] : listVisibleMissingParts(world, current);
-  const step = createStepFinder(session)((one) => current === undefined || one.objective === current.id);
+  if (wayOut?.kind === 'undo')
+    return [
+      createFinding({ kind: 'deadEnd', part: parts.find(({ code }) => code !== 'risk') ?? null }, wayOut),
+    ];
+  const step = wayOut?.command ?? null;
+  const moment = wayOut?.at == null ? undefined : { at: wayOut.at };
   const problems = parts.some(({ code }) => code === 'risk') ? listRedundancyProblems(session, world) : [];
-  const findings = [
-    ...parts
-      .filter((part) => !isConsequence(part))
-      .map((part, index) => createFinding({ kind: 'missingPart', part, step: index === 0 ? step : null })),
-    // A problem that another kind of step would have prevented is only a consequence.
+  const named = [
+    ...parts.filter((part) => !isConsequence(part)).map((part) => ({ kind: 'missingPart', part }) as const),
+    // A problem that a step elsewhere would have prevented is only a consequence.
     ...problems
-      .filter((problem) => step === null || findRepair(session, problem)?.type === step.type)
-      .map((problem) => toOpenProblem(session, problem)),
+      .filter((problem) => step === null || concerns(step, problem))
+      .map((problem) => ({ kind: 'openProblem', problem }) as const),
   ];
+  const findings = named.map((one, index) =>
+    index === 0 ? createFinding({ ...one, step }, moment) : createFinding({ ...one, step: null }),
+  );
   if (findings.length > 0) return findings;
   const part = parts.find(({ code }) => code !== 'risk' || step === null) ?? null;
+  if (wayOut?.problem) return [createFinding({ kind: 'openProblem', problem: wayOut.problem, step }, moment)];
   if (step !== null)
-    return [createFinding({ kind: 'omittedStep', objective: current?.id ?? null, part, step })];
+    return [createFinding({ kind: 'omittedStep', objective: current?.id ?? null, part, step }, moment)];
   if (part !== null) return [createFinding({ kind: 'missingPart', part, step })];
   return [...listFaultProblems(world), ...listDamage(world)]
     .slice(0, 1)
-    .map((one) => toOpenProblem(session, one));
+    .map((problem) => createFinding({ kind: 'openProblem', problem, step }));
+}
+
+/** Names the first step of the reference solution, which restores service sooner, that a slow run lacks. */
+export function listSkippedShortcuts(session: Session): readonly Finding[] {
+  const step = canPlanHelp(session)
+    ? matchSteps(session).find(({ given }) => given === undefined)
+    : undefined;
+  if (step === undefined) return [];
+  return [createFinding({ kind: 'slowRecovery', step: resolveStep(session.frame().world, step) })];
 }
 
 /** Lists the required causes of a case that are open, those that were never fixed first. */

@@ -10,7 +10,7 @@ import type { Session } from '../session-types.ts';
 import { listRemainingSteps } from './follow-plan.ts';
 import { findDelayEnd, isOpen } from './gate.ts';
 import { listRoutes, matchSteps, type RunStep } from './open-steps.ts';
-import type { HelpPlan, Obstacle, Retreat } from './plan-types.ts';
+import type { HelpPlan, Obstacle, Retreat, ReturnPoint } from './plan-types.ts';
 import { describeUnmet, finishRun, playRoute } from './play-route.ts';
 import { findLatestPoint, forkAt, listReturnPoints } from './return-points.ts';
 import { isSandbox } from './sandbox-repairs.ts';
@@ -132,18 +132,26 @@ function findObstacle({ obstacle, world }: Trial): Obstacle {
   return isLate ? { kind: 'timeLimit' } : describeUnmet(world);
 }
 
-function findRetreat(session: Session, obstacle: Obstacle, joined: readonly number[]): Retreat {
+/** Finds the latest of these points from which the run can still be completed. */
+export function findReturnPoint(session: Session, points: readonly ReturnPoint[]): ReturnPoint | undefined {
   const search = new Search();
-  const points = listReturnPoints(session).filter(({ undone: [first] }) => !joined.includes(first?.seq ?? 0));
-  const to = findLatestPoint(
+  return findLatestPoint(
     points,
     (point) =>
       search.spent < UNDO_STEPS && search.complete(forkAt(session, point), ({ isWon }) => isWon).isWon,
   );
+}
+
+function findRetreat(session: Session, obstacle: Obstacle, joined: readonly number[]): Retreat {
+  const points = listReturnPoints(session).filter(({ undone: [first] }) => !joined.includes(first?.seq ?? 0));
+  const to = findReturnPoint(session, points);
   const isRestart =
     to === undefined || (to.undone.length > MAX_SHORT_UNDO && to.undone[0] === points.at(-1)?.undone[0]);
   return isRestart ? { kind: 'restart', obstacle } : { kind: 'undo', to, obstacle };
 }
+
+export const isUndoAllowed = (session: Session): boolean =>
+  allowsUndo(session.frame().world) && session.level.isTest !== true;
 
 /** Plays what is left of an earlier plan. Returns null unless that still finishes all work without a new step. */
 function recheck(session: Session, previous: HelpPlan): Outcome | null {
@@ -219,7 +227,7 @@ export function planHelp(
   const { trial, isWon } = (previous && recheck(session, previous)) ?? new Search().complete(session);
   if (isWon) return toPlan(trial);
   const obstacle = findObstacle(trial);
-  const isUndoable = canUndo && allowsUndo(world) && session.level.isTest !== true;
+  const isUndoable = canUndo && isUndoAllowed(session);
   const retreat: Retreat = isUndoable
     ? findRetreat(session, obstacle, joined)
     : { kind: 'restart', obstacle };

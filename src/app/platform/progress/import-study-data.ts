@@ -6,6 +6,7 @@ import {
   mergeAnswerHistories,
   parseAnswerHistory,
 } from './answer-history.ts';
+import { FINDING_HISTORY_KEY, mergeFindingHistories, parseFindingHistory } from './finding-history.ts';
 import { parseQuiz, QUIZ_KEYS } from './quiz.ts';
 import { mergeReviewSchedules, parseReviewSchedule } from './review-schedule.ts';
 import { parseTaskIds, SOLVED_TASKS_KEY } from './solved-tasks.ts';
@@ -25,5 +26,6 @@ export async function importStudyData(
     mergeAnswerHistories(mine, dropFutureEntries(theirs, Date.now())),
   );
   for (const key of Object.values(QUIZ_KEYS)) await merge(key, parseQuiz, (mine, theirs) => mine ?? theirs);
+  await merge(FINDING_HISTORY_KEY, parseFindingHistory, mergeFindingHistories);
   await merge(SOLVED_TASKS_KEY, parseTaskIds, (mine, theirs) => [...new Set([...mine, ...theirs])]);
 }

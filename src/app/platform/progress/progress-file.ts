@@ -32,7 +32,14 @@ export function createProgressFile(
 /** Reads the study data without parsing it, so that the title page does not need the parsers. */
 export async function readStudyData(storage: KeyValueStore): Promise<ProgressFile['study']> {
   const study: Record<string, unknown> = {};
-  for (const key of ['practice', 'study:history', 'study:placement', 'study:quiz', 'performance-tasks'])
-    study[key] = await storage.read(key);
+  const keys = [
+    'practice',
+    'study:history',
+    'study:placement',
+    'study:quiz',
+    'study:findings',
+    'performance-tasks',
+  ];
+  for (const key of keys) study[key] = await storage.read(key);
   return study;
 }

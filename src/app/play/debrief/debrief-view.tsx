@@ -35,6 +35,7 @@ import { ActionCards, LessonCards } from './run-review.tsx';
 import { ShareResultCard } from './share-result.tsx';
 import { DebriefTimeline } from './timeline.tsx';
 import { listInterruptions, listTimelineNotes } from './timeline-notes.ts';
+import { useFindingHistory } from './use-finding-history.ts';
 import { useBackgroundReplays } from './use-replays.ts';
 import { DowntimeCard, Verdict } from './verdict.tsx';
 import { endedBeforeService } from './verdict-text.ts';
@@ -91,6 +92,7 @@ function LabDebrief(props: DebriefViewProps) {
   const nameCause = (id: string) =>
     findings?.flatMap((one) => (one.cause.id === id ? formatCauseName(one) : []))[0] ?? id;
   const run = { session, world, report, titleOf, nameCause };
+  useFindingHistory(run, replays.search, isSolo && back === undefined);
   const fixes = useMemo(() => (report.medal === 'gold' ? listFixes(session) : []), [session, report]);
   const hasFinding = isOver && report.medal !== 'gold' && report.assessment !== undefined;
   const hasLeadCard = hasFinding || (isOver && fixes.length > 0);

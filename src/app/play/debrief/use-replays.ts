@@ -8,12 +8,12 @@ export type CounterfactualSearchState =
   | { readonly kind: 'searching'; readonly share: number }
   | Extract<ReplayWorkerMessage, { kind: 'found' | 'failed' }>;
 
-const NO_RESULTS = { mistakes: [], spared: [] };
+const NO_RESULTS = { mistakes: [], spared: [], wayOut: null };
 
 /** Returns what findings can be derived from, or null while the search is running. */
 export const getReplays = (
   search: CounterfactualSearchState,
-): Pick<RunAnalysis, 'mistakes' | 'spared'> | null =>
+): Pick<RunAnalysis, keyof typeof NO_RESULTS> | null =>
   search.kind === 'searching' ? null : search.kind === 'found' ? search : NO_RESULTS;
 
 /** The results received from the replay worker so far. */

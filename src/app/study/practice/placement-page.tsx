@@ -14,6 +14,7 @@ import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { NextSteps } from './next-steps.tsx';
 import { QuizReview, QuizScore } from './quiz-review.tsx';
 import { QuizRunner } from './quiz-runner.tsx';
+import { RecurringFindings } from './recurring-findings.tsx';
 import { drawPlacementQuestions } from './select-questions.ts';
 import { StartingModuleCard } from './starting-module.tsx';
 import { useObjectiveName, useReadinessInput, useStudyRecords } from './study-hooks.ts';
@@ -73,6 +74,7 @@ function PlacementResult(props: {
         </div>
       </QuizScore>
       <StartingModuleCard answers={answers} />
+      <RecurringFindings />
       {(['start', 'untested', 'confirm'] as const).map((group) => (
         <PlanGroup key={group} stores={stores} group={group} objectives={plan[group]} />
       ))}

@@ -17,6 +17,7 @@ import { Card } from '../../shell/controls/card.tsx';
 import { ReadinessLinks } from '../exam/readiness-links.tsx';
 import { ModuleQueueRow } from './module-practice.tsx';
 import { QueueRow } from './queue-row.tsx';
+import { RecurringFindings } from './recurring-findings.tsx';
 import { useReadinessInput } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
@@ -44,6 +45,7 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
         <header className="app-page-header">
           <h1>{t('title')}</h1>
         </header>
+        <RecurringFindings />
         <ActivityCard title={t('goals.current.title')} text={t('goals.current.lead')} isFeatured>
           <RouteButton route={readinessRoute(CURRENT_EXAM)} kind="primary">
             {t('goals.current.open')}
