@@ -15,8 +15,8 @@ briefing:
   - >-
     Advice: Unplugging a cable, even briefly, can cause an outage.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, on NODE1" }
   - { label: First power feed, value: "PDU-A (power strip)" }
   - { label: Second power feed, value: "UPS-A, free outlets OUT3 to OUT6" }
   - { label: Storage array, value: "ARRAY1, ports A0 and A1 (controller A), B0 and B1 (controller B)" }

@@ -75,6 +75,10 @@ past:
     - { do: { type: setNetworkProperties, network: Public, role: client } }
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: redundancy
     need: { kind: redundancyRestored }

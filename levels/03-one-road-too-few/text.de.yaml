@@ -17,10 +17,10 @@ briefing:
     Leiste über den Racks „NODE1“ und doppelklicken Sie auf dem Desktop des Servers auf „Clusterverwaltung“.
     Die Netzwerke finden Sie unter „Clusterkonfiguration“.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Switch LAN-SW1" }
   - { label: Privates Netzwerk, value: "192.168.10.0, Maske 255.255.255.0, Crossover-Kabel" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, auf NODE1" }
 objectives:
   redundancy:
     title: Taktsignale in beiden Netzwerken zulassen

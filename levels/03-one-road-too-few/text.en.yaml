@@ -16,10 +16,10 @@ briefing:
     the bar above the racks, and then double-click “Cluster Administrator” on the server's desktop. The
     networks are under “Cluster Configuration”.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, switch LAN-SW1" }
   - { label: Private network, value: "192.168.10.0, mask 255.255.255.0, crossover cable" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, on NODE1" }
 objectives:
   redundancy:
     title: Enable heartbeats on both networks

@@ -73,6 +73,9 @@ past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2]
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: mail
     need: { kind: evsOnline, count: 1 }

@@ -15,12 +15,12 @@ briefing:
   - >-
     Advice: Once the virtual server is online, any interruption counts as downtime.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Group, value: "EVS1" }
-  - { label: IP address and name, value: "10.1.0.31, mask 255.255.0.0, Public network; network name EVS1" }
+  - { label: IP address and name, value: "{plan:EVS1.address}, mask 255.255.0.0, Public network; network name EVS1" }
   - { label: Data disk, value: "Disk S: (currently in a separate group)" }
   - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
-  - { label: Data directory, value: "S:\\Exchsrvr" }
+  - { label: Data directory, value: "{plan:EVS1.folder}" }
 objectives:
   mail:
     title: Create EVS1 and bring it online

@@ -75,6 +75,10 @@ past:
     - { wait: 5m, do: { type: shutDownComputer, node: NODE1 } }
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: mail
     need: { kind: evsOnline, count: 1 }

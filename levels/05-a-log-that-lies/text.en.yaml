@@ -14,9 +14,9 @@ briefing:
     Advice: Work quickly, because the 300 users on the early shift are already waiting. Downtime is counted
     from the start of the level.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q, on ARRAY1" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, last owned by NODE1" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, last owned by NODE1" }
 objectives:
   mail:
     title: Restore mailbox access

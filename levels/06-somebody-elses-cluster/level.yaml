@@ -79,6 +79,10 @@ past:
     - { do: { type: pauseNode, node: NODE2 } }
   lasts: 48h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: redundancy
     need: { kind: redundancyRestored }

@@ -14,8 +14,8 @@ briefing:
     Hinweise: Am Nachmittag fällt ein Knoten aus. Bis dahin muss der andere Knoten für das Failover bereit
     sein.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, Datenträger S" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, auf NODE1, Datenträger S" }
   - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf jedem Knoten" }
   - { label: Freie Ausgänge, value: "OUT5 und OUT6 an UPS-A" }
   - { label: Fehler, value: "Zwei Verkabelungsfehler und vier Konfigurationsfehler" }

@@ -13,8 +13,8 @@ briefing:
   - >-
     Advice: One node will fail this afternoon, and the other must be ready to take over.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, disk S" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, on NODE1, disk S" }
   - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on each node" }
   - { label: Free outlets, value: "OUT5 and OUT6 on UPS-A" }
   - { label: Errors, value: "Two cabling errors and four configuration errors" }

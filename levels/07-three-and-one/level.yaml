@@ -105,6 +105,9 @@ past:
   presets: [four-windows-prepared, four-node-cluster, three-evs]
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: first
     need: { kind: faultSurvived, fault: first-node }

@@ -18,7 +18,7 @@ briefing:
     Tools: Antiaffinität lässt sich in keinem Dialogfeld festlegen. Sie benötigen dafür `cluster.exe` an der
     Eingabeaufforderung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 bis NODE4" }
   - { label: EVS1, value: "300 Benutzer, auf NODE1, Datenträger S" }
   - { label: EVS2, value: "250 Benutzer, auf NODE2, Datenträger T" }
   - { label: EVS3, value: "250 Benutzer, auf NODE3, Datenträger U" }

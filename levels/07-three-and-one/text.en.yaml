@@ -16,7 +16,7 @@ briefing:
   - >-
     Tools: No dialog box offers anti-affinity, so you need `cluster.exe` at a command prompt.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: EVS1, value: "300 users, on NODE1, disk S" }
   - { label: EVS2, value: "250 users, on NODE2, disk T" }
   - { label: EVS3, value: "250 users, on NODE3, disk U" }

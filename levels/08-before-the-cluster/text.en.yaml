@@ -15,14 +15,14 @@ briefing:
     Administrator, System in Control Panel, and Exchange Setup.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
-  - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
-  - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
+  - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
+  - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
   - label: Subnet masks and gateway
     value: Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
   - { label: Service account, value: "svc-cluster, with a password of your choice that never expires" }
   - { label: Disks, value: "Disk 1: quorum, drive Q; disk 2: Exchange data, drive S" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, data in S:\\Exchsrvr" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, data in {plan:EVS1.folder}" }
 objectives:
   cluster:
     title: Build a two-node cluster

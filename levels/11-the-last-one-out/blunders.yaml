@@ -45,3 +45,8 @@ blunders:
   - id: leaves-the-node-in
     leaveOut: [evict]
     expect: { outcome: lost, unmet: [node, survive] }
+
+  # The empty group stays, with its anti-affinity class.
+  - id: leaves-the-group
+    leaveOut: [clear]
+    expect: { outcome: lost, unmet: [server] }

@@ -111,11 +111,16 @@ past:
     - { do: { type: setServerRole, node: NODE3, role: recipientUpdate, server: EVS3 } }
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 # The task is to retire a node.
 allowedWeaknesses: [nodeEvicted]
 objectives:
   - id: server
     need: { kind: evsRemoved, evs: EVS3 }
+    # An empty group keeps its anti-affinity class, and so can keep EVS1 off the passive node (P-21).
+    plan: [{ kind: groupDeleted, group: EVS3 }]
   - id: program
     need: { kind: exchangeRemoved, node: NODE3 }
     after: [server]

@@ -8,16 +8,16 @@ briefing:
     Möglicherweise hat EVS3 aber noch Rollen, auf die andere Server angewiesen sind. Der zugehörige Knoten
     NODE3 wird heute Nachmittag an eine andere Abteilung übergeben.
   - >-
-    Aufgabe: Entfernen Sie EVS3 und deinstallieren Sie Exchange auf NODE3. Entfernen Sie anschließend den
-    Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten. Solange EVS3 in Active Directory
-    eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
+    Aufgabe: Entfernen Sie EVS3 samt seiner Gruppe und deinstallieren Sie Exchange auf NODE3. Entfernen Sie
+    anschließend den Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten. Solange EVS3 in Active
+    Directory eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
   - >-
     Hinweise: Die Hardware ist alt und könnte ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne
     Exchange als Failoverziel gewählt werden.
   - >-
     Tools: Sie benötigen den Exchange-System-Manager, die Clusterverwaltung und Exchange-Setup.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (beibehalten), value: "300 Benutzer, auf NODE1, enthält den MTA des Clusters" }
   - { label: EVS2 (beibehalten), value: "250 Benutzer, auf NODE2" }
   - { label: EVS3 (entfernen), value: "Keine Benutzer, auf NODE3, Datenträger U; Rollen auf EVS1 oder EVS2 übertragen" }
@@ -48,7 +48,7 @@ objectives:
         - >-
           Klicken Sie mit der rechten Maustaste auf EVS3 System Attendant und wählen Sie „Virtuellen
           Exchange-Server entfernen“.
-        - Anschließend können Sie die übrigen Ressourcen (Netzwerkname, IP-Adresse und Datenträger) löschen.
+        - Löschen Sie die übrigen Ressourcen der Gruppe EVS3 und dann die Gruppe.
   program:
     title: Exchange auf NODE3 deinstallieren
     hints:
@@ -87,6 +87,9 @@ lessons:
     Um einen leeren virtuellen Server zu entfernen, schalten Sie ihn zunächst offline. Wählen Sie dann im
     Kontextmenü der Systemaufsicht „Virtuellen Exchange-Server entfernen“. Wenn Sie die Ressource nur löschen,
     bleibt das Serverobjekt in Active Directory zurück.
+  - >-
+    Löschen Sie auch die Gruppe eines entfernten virtuellen Servers. Sie behält offline ihre
+    Antiaffinitätsklasse, sodass der Cluster ihren Knoten beim Failover eines anderen virtuellen Servers meidet.
   - Den virtuellen Server mit dem Message Transfer Agent (MTA) müssen Sie zuletzt entfernen.
   - >-
     Deinstallieren Sie Exchange mit dem Setupprogramm. Auf dem letzten Knoten entfernt Setup auch die

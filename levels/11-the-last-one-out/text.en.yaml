@@ -8,15 +8,16 @@ briefing:
     might still hold roles that the other servers depend on. NODE3, which hosts EVS3, will be transferred to
     another department this afternoon.
   - >-
-    Task: Remove EVS3, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3 offline is not enough.
-    As long as EVS3 is listed in Active Directory, other servers continue to route messages to EVS3.
+    Task: Remove EVS3 and delete its group, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3
+    offline is not enough. As long as EVS3 is listed in Active Directory, other servers continue to route
+    messages to EVS3.
   - >-
     Advice: The hardware is aging and could fail. Until you evict NODE3, the cluster can select it as a
     failover target even if Exchange is no longer installed there.
   - >-
     Tools: You need Exchange System Manager, Cluster Administrator, and Exchange Setup.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }
   - { label: EVS2 (keep), value: "250 users, on NODE2" }
   - { label: EVS3 (remove), value: "No users, on NODE3, disk U; transfer its roles to EVS1 or EVS2" }
@@ -43,7 +44,7 @@ objectives:
           If you have already deleted the System Attendant resource, re-create it with the same name and
           dependencies.
         - Right-click EVS3 System Attendant and select “Remove Exchange Virtual Server”.
-        - You can now delete the remaining network name, IP address, and disk resources.
+        - Delete the remaining resources of the EVS3 group, and then delete the group.
   program:
     title: Uninstall Exchange from NODE3
     hints:
@@ -76,6 +77,9 @@ lessons:
     To remove an empty virtual server, first take it offline. Then right-click the System Attendant resource
     and select “Remove Exchange Virtual Server”. If you delete the resource instead, the server object remains
     in Active Directory.
+  - >-
+    Delete the group of a virtual server that you have removed. An offline group keeps its anti-affinity class,
+    so the cluster avoids its node when another virtual server fails over.
   - >-
     Before you remove the virtual server that hosts the message transfer agent (MTA), remove all other virtual
     servers in the cluster.

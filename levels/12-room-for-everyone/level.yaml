@@ -79,6 +79,9 @@ past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, second-evs-two-disks]
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: room
     need: { kind: separateStorageGroup, evs: EVS2 }

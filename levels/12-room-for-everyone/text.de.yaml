@@ -20,7 +20,7 @@ briefing:
   - >-
     Tools: Sie benötigen den Exchange-System-Manager. Sie finden ihn auf jedem Knoten im Startmenü.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: EVS1, value: "320 Postfächer, auf NODE1, Datenträger S" }
   - { label: EVS2, value: "60 Postfächer, auf NODE2, Datenträger T und U" }
   - label: Neue Speichergruppe

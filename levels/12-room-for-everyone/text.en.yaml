@@ -17,7 +17,7 @@ briefing:
   - >-
     Tools: You need Exchange System Manager, which is on each node's Start menu.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "320 mailboxes, on NODE1, disk S" }
   - { label: EVS2, value: "60 mailboxes, on NODE2, disks T and U" }
   - label: New storage group

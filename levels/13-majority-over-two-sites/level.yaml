@@ -107,6 +107,9 @@ past:
     - { patience: 10m, do: { type: moveGroup, group: Cluster Group, to: NODE3 } }
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 # The surviving site can run only with a forced quorum.
 allowedWeaknesses: [recoveryMode]
 objectives:

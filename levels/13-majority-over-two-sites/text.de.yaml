@@ -18,7 +18,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung und die Eingabeaufforderung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1, NODE2 und NODE3" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1, NODE2 und NODE3" }
   - { label: Hauptgebäude, value: "Rack A: NODE1, NODE2 und Domänencontroller" }
   - { label: Nebengebäude, value: "Rack B: ARRAY1 und NODE3 (Besitzer von EVS1 und Cluster Group)" }
   - { label: Standortverbindung, value: "Zwischen LAN-SW1 und LAN-SW2, jeweils Anschluss 16" }

@@ -18,7 +18,7 @@ briefing:
   - >-
     Tools: You need Cluster Administrator and a command prompt.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1, NODE2, and NODE3" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1, NODE2, and NODE3" }
   - { label: Main building, value: "Rack A: NODE1, NODE2, and the domain controller" }
   - { label: Annex, value: "Rack B: ARRAY1 and NODE3, which owns EVS1 and the Cluster Group" }
   - { label: Link between sites, value: "LAN-SW1 port 16 to LAN-SW2 port 16" }

@@ -75,6 +75,10 @@ past:
   presets: [windows-prepared, one-node-cluster, exchange-on-node1]
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: serviceAccount, name: svc-cluster, password: Heart-8eat }
+
 objectives:
   - id: mail
     need: { kind: evsOnline, count: 1 }

@@ -19,13 +19,13 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1; Dienstkontokennwort Heart-8eat" }
-  - { label: Virtueller Server, value: "EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1; Dienstkontokennwort {plan:svc-cluster.password}" }
+  - { label: Virtueller Server, value: "EVS1, {plan:EVS1.address}, Maske 255.255.0.0, Netzwerk Public" }
   - { label: Ressourcengruppe, value: "Disk Group 2 (enthält Disk S), neuer Name EVS1" }
   - { label: Exchange-Gruppen, value: "First Administrative Group, First Routing Group" }
-  - { label: Datenverzeichnis, value: "S:\\Exchsrvr" }
+  - { label: Datenverzeichnis, value: "{plan:EVS1.folder}" }
   - { label: Quorumressource, value: "Local Quorum (aktuell), Disk Q: (geplant)" }
-  - { label: Zweiter Knoten, value: "NODE2, Exchange-Pfad C:\\Program Files\\Exchsrvr" }
+  - { label: Zweiter Knoten, value: "NODE2, Exchange-Pfad {plan:programFiles.path}" }
 objectives:
   mail:
     title: EVS1 erstellen und online schalten

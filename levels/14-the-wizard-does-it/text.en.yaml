@@ -17,13 +17,13 @@ briefing:
   - >-
     Tools: You need Cluster Administrator and Exchange Setup.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; service account password Heart-8eat" }
-  - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, Public network" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, node NODE1; service account password {plan:svc-cluster.password}" }
+  - { label: Virtual server, value: "EVS1, {plan:EVS1.address}, mask 255.255.0.0, Public network" }
   - { label: Resource group, value: "Disk Group 2 (contains Disk S), to be renamed EVS1" }
   - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
-  - { label: Data directory, value: "S:\\Exchsrvr" }
+  - { label: Data directory, value: "{plan:EVS1.folder}" }
   - { label: Quorum resource, value: "Local Quorum (current), Disk Q: (planned)" }
-  - { label: Second node, value: "NODE2, Exchange path C:\\Program Files\\Exchsrvr" }
+  - { label: Second node, value: "NODE2, Exchange path {plan:programFiles.path}" }
 objectives:
   mail:
     title: Create EVS1 and bring it online

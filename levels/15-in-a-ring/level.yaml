@@ -101,6 +101,9 @@ past:
   presets: [four-windows-prepared, four-node-cluster, first-evs, plain-groups]
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: ring
     need: { kind: failoverRing, groups: [EVS1, STOCK, ORDERS, PAYROLL] }

@@ -18,7 +18,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (300 Benutzer), value: "Reihenfolge: NODE1, NODE2, NODE3, NODE4" }
   - { label: STOCK (Lager), value: "Reihenfolge: NODE2, NODE3, NODE4, NODE1" }
   - { label: ORDERS (Aufträge), value: "Reihenfolge: NODE3, NODE4, NODE1, NODE2" }

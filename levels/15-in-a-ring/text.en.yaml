@@ -16,7 +16,7 @@ briefing:
   - >-
     Tools: You need Cluster Administrator.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: EVS1 (300 users), value: "Node order: NODE1, NODE2, NODE3, NODE4" }
   - { label: STOCK (inventory), value: "Node order: NODE2, NODE3, NODE4, NODE1" }
   - { label: ORDERS, value: "Node order: NODE3, NODE4, NODE1, NODE2" }

@@ -101,6 +101,9 @@ past:
   presets: [four-addresses, pairs-cluster, first-evs, second-pair-evs]
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 # Each virtual server is restricted to its own pair of nodes.
 allowedWeaknesses: [ownerExcluded]
 objectives:

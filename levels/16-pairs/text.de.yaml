@@ -17,7 +17,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Hauptknotensatz, Knoten NODE1 bis NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Hauptknotensatz, Knoten NODE1 bis NODE4" }
   - { label: Erstes Paar, value: "NODE1 und NODE2: EVS1 (300 Benutzer, Disk S), MSDTC (Disk T)" }
   - { label: Zweites Paar, value: "NODE3 und NODE4: EVS2 (250 Benutzer, Disk U)" }
   - { label: Netzteile von NODE1, value: "PSU1 an PDU-A (OUT1), PSU2 an UPS-A (OUT3)" }

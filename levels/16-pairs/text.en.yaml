@@ -16,7 +16,7 @@ briefing:
   - >-
     Tools: You need Cluster Administrator.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, majority node set, nodes NODE1 to NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, majority node set, nodes NODE1 to NODE4" }
   - { label: First pair, value: "NODE1 and NODE2: EVS1 (300 users, Disk S), MSDTC (Disk T)" }
   - { label: Second pair, value: "NODE3 and NODE4: EVS2 (250 users, Disk U)" }
   - { label: NODE1 power, value: "PSU1 to PDU-A (OUT1), PSU2 to UPS-A (OUT3)" }

@@ -104,6 +104,10 @@ past:
     - second-evs
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: serviceAccount, name: svc-cluster, password: Heart-8eat }
+
 objectives:
   - id: room
     need: { kind: redundancyRestored }

@@ -17,10 +17,10 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung, Exchange-Setup und die Eingabeaufforderung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Dienstkontokennwort Heart-8eat" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2; Dienstkontokennwort {plan:svc-cluster.password}" }
   - { label: EVS1, value: "300 Benutzer, drei Speichergruppen, auf NODE1" }
   - { label: EVS2, value: "250 Benutzer, zwei Speichergruppen, auf NODE2" }
-  - { label: Dritter Knoten, value: "NODE3, Exchange-Pfad C:\\Program Files\\Exchsrvr" }
+  - { label: Dritter Knoten, value: "NODE3, Exchange-Pfad {plan:programFiles.path}" }
   - label: Antiaffinitätsklasse (mit cluster.exe festlegen)
     value: Microsoft Exchange Virtual Server (für Gruppen, die auf getrennten Knoten laufen müssen)
   - { label: Stromanschlüsse, value: "PSU1 an PDU-A, PSU2 an UPS-A (Ausgangsnummer entspricht Knotennummer)" }

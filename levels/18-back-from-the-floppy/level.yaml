@@ -78,6 +78,10 @@ past:
     - { do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1], failback: { kind: immediate } } }
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: backups
     need: { kind: nodesBackedUp, nodes: 2, offSystemDisk: true }

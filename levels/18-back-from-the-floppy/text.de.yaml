@@ -15,9 +15,9 @@ briefing:
   - >-
     Tools: Sie benötigen das Programm „Sicherung“ und die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - label: Virtueller Exchange-Server
-    value: EVS1, 10.1.0.31, bevorzugter Besitzer NODE1, sofortiges Failback
+    value: 'EVS1, {plan:EVS1.address}, bevorzugter Besitzer NODE1, sofortiges Failback'
   - label: Sicherung
     value: Start > Alle Programme > Zubehör > Systemprogramme > Sicherung (auf jedem Knoten)
   - { label: Medium, value: "Ein neues Band pro Sicherung" }

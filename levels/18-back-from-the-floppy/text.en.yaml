@@ -14,8 +14,8 @@ briefing:
   - >-
     Tools: You need the Backup utility and Cluster Administrator.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, preferred owner NODE1, immediate failback" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, preferred owner NODE1, immediate failback" }
   - label: Backup utility
     value: Start > All Programs > Accessories > System Tools > Backup (on each node)
   - { label: Backup media, value: "One new tape per backup" }

@@ -78,6 +78,10 @@ past:
     - { wait: 8h, do: { type: offlineResource, resource: SMTP Virtual Server Instance - (EVS1) } }
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: ways
     need: { kind: everyoneServed }

@@ -19,8 +19,8 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung, die Konsole „Dienste“ und den Exchange-System-Manager.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S, auf NODE1" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S, auf NODE1" }
   - { label: Benutzer, value: "120 Outlook, 90 Outlook im Cachemodus, 60 Outlook Web Access, 30 POP3" }
 objectives:
   ways:

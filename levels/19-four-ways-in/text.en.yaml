@@ -19,8 +19,8 @@ briefing:
   - >-
     Tools: You need Cluster Administrator, the Services console, and Exchange System Manager.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, on NODE1" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S, on NODE1" }
   - { label: Users, value: "120 Outlook, 90 Outlook in cached mode, 60 Outlook Web Access, 30 POP3" }
 objectives:
   ways:

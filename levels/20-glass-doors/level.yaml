@@ -97,6 +97,9 @@ past:
         netbios: true
   lasts: 24h
 
+plan:
+  - { kind: connection, node: WEB1, address: 10.1.0.51, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+
 objectives:
   - id: doors
     need: { kind: everyoneServed }

@@ -17,10 +17,10 @@ briefing:
   - >-
     Tools: Sie benötigen die Netzwerkverbindungen und den Netzwerklastenausgleich-Manager.
 plan:
-  - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Maske 255.255.0.0, Unicast" }
-  - { label: WEB1, value: "NIC1, 10.1.0.51, Priorität 1" }
+  - { label: NLB-Cluster, value: "mail.corp.example, {plan:mail.corp.example.address}, Maske 255.255.0.0, Unicast" }
+  - { label: WEB1, value: "NIC1, {plan:WEB1.address}, Priorität 1" }
   - label: WEB2
-    value: NIC1, 10.1.0.52, Maske 255.255.0.0, Gateway 10.1.0.1, DNS 10.1.0.10, Priorität 2
+    value: 'NIC1, {plan:WEB2.address}, Maske 255.255.0.0, Gateway 10.1.0.1, DNS 10.1.0.10, Priorität 2'
   - { label: Portregeln, value: "TCP-Ports 80 und 443, mehrere Hosts, einfache Affinität" }
 objectives:
   doors:

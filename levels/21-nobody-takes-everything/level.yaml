@@ -109,6 +109,9 @@ past:
     - { do: { type: deleteGroup, group: Disk Group 2 } }
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   # A milestone, because the lists may be rewritten without NODE1 once it has failed.
   - id: targets

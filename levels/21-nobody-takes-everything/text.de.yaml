@@ -19,7 +19,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 bis NODE4" }
   - { label: NODE1, value: "EVS1 (300 Benutzer), STOCK (Lager), ORDERS (Bestellungen)" }
   - { label: NODE2, value: "EVS2 (250 Benutzer)" }
   - { label: NODE3, value: "TILLS (Kassen)" }

@@ -18,7 +18,7 @@ briefing:
   - >-
     Tools: You need Cluster Administrator.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: NODE1, value: "EVS1 (300 users), STOCK, ORDERS" }
   - { label: NODE2, value: "EVS2 (250 users)" }
   - { label: NODE3, value: "TILLS" }

@@ -117,6 +117,9 @@ past:
     - { do: { type: deleteGroup, group: Disk Group 1 } }
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: policy
     need: { kind: randomFailover, groups: [EVS1, STOCK, ORDERS, PAYROLL, TILLS, ROTA] }

@@ -18,7 +18,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 bis NODE4" }
   - label: Gruppen auf NODE1
     value: >-
       EVS1 (240 Benutzer), STOCK (Lager), ORDERS (Bestellungen), PAYROLL (Lohn), TILLS (Kassen), ROTA

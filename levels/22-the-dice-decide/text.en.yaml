@@ -17,7 +17,7 @@ briefing:
   - >-
     Tools: You need Cluster Administrator.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: Groups on NODE1, value: "EVS1 (240 users), STOCK, ORDERS, PAYROLL, TILLS, ROTA" }
   - label: Failover policy
     value: No group has preferred owners, and every group can run on any node

@@ -159,7 +159,7 @@ objectives:
     need: { kind: clusterFormed, nodes: 2 }
     plan:
       - { kind: networkName, name: MAILCLUS, address: 10.1.0.30, mask: 255.255.0.0 }
-      - { kind: serviceAccount, name: svc-cluster }
+      - { kind: serviceAccount, name: svc-cluster, password: Heart-8eat }
   - id: mail
     need: { kind: evsOnline, count: 1 }
     plan:

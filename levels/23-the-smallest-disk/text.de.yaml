@@ -21,15 +21,15 @@ briefing:
 plan:
   - label: Cluster
     value: >-
-      MAILCLUS, 10.1.0.30, Domäne corp.example, erster Knoten NODE1, zweiter Knoten NODE2 (ausgeschaltet)
-  - { label: Clusterdienstkonto, value: "svc-cluster, Kennwort Heart-8eat" }
+      MAILCLUS, {plan:MAILCLUS.address}, Domäne corp.example, erster Knoten NODE1, zweiter Knoten NODE2 (ausgeschaltet)
+  - { label: Clusterdienstkonto, value: "svc-cluster, Kennwort {plan:svc-cluster.password}" }
   - { label: ARRAY1, value: "Datenträger S (100 GB, für Exchange), Datenträger Q (2 GB)" }
   - { label: ARRAY2, value: "Datenträger T (1 GB, für Tests)" }
   - { label: MSDTC, value: "In der Gruppe Cluster Group" }
-  - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf beiden Knoten" }
+  - { label: Exchange-Programmdateien, value: "{plan:programFiles.path} auf beiden Knoten" }
   - label: Virtueller Exchange-Server
     value: >-
-      EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public, Datenträger S, Daten in S:\Exchsrvr
+      EVS1, {plan:EVS1.address}, Maske 255.255.0.0, Netzwerk Public, Datenträger S, Daten in {plan:EVS1.folder}
   - { label: Exchange-Gruppen, value: "First Administrative Group, First Routing Group" }
 objectives:
   two:

@@ -19,14 +19,14 @@ briefing:
 plan:
   - label: Cluster
     value: >-
-      MAILCLUS, 10.1.0.30, domain corp.example, first node NODE1, second node NODE2 (turned off)
-  - { label: Cluster service account, value: "svc-cluster, password Heart-8eat" }
+      MAILCLUS, {plan:MAILCLUS.address}, domain corp.example, first node NODE1, second node NODE2 (turned off)
+  - { label: Cluster service account, value: "svc-cluster, password {plan:svc-cluster.password}" }
   - { label: ARRAY1, value: "Disk S (100 GB, for Exchange), disk Q (2 GB)" }
   - { label: ARRAY2, value: "Disk T (1 GB, for testing)" }
   - { label: MSDTC, value: "In the Cluster Group" }
-  - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on both nodes" }
+  - { label: Exchange program files, value: "{plan:programFiles.path} on both nodes" }
   - label: Exchange Virtual Server
-    value: EVS1, 10.1.0.31, mask 255.255.0.0, network Public, disk S, data in S:\Exchsrvr
+    value: 'EVS1, {plan:EVS1.address}, mask 255.255.0.0, network Public, disk S, data in {plan:EVS1.folder}'
   - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
 objectives:
   two:

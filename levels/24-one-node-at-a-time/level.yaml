@@ -80,6 +80,10 @@ past:
     - first-evs
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 # exchangeInstalled counts only upgraded nodes. The virtual server must be upgraded too, or it cannot run on
 # either node (E-77).
 objectives:

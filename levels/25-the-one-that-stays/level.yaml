@@ -75,6 +75,9 @@ past:
     - { wait: 1h, do: { type: moveGroup, group: EVS1, to: NODE2 } }
   lasts: 72h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 # The task is to retire a node.
 allowedWeaknesses: [nodeEvicted]
 objectives:

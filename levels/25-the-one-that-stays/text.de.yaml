@@ -18,7 +18,7 @@ briefing:
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (NODE1 behalten, NODE2 entfernen)" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address} (NODE1 behalten, NODE2 entfernen)" }
   - { label: EVS1, value: "120 Benutzer, auf NODE2, Disk S" }
   - label: Quorum
     value: >-

@@ -17,7 +17,7 @@ briefing:
   - >-
     Tools: You need Cluster Administrator.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (keep NODE1, evict NODE2)" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address} (keep NODE1, evict NODE2)" }
   - { label: EVS1, value: "120 users, on NODE2, Disk S" }
   - label: Quorum
     value: >-

@@ -120,6 +120,11 @@ twists:
       - id: adapter
         faults: [{ id: failure, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [3h, 5h] }]
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+  - { kind: programFiles, path: 'C:\Program Files\Exchsrvr' }
+
 objectives:
   - id: redundancy
     need: { kind: redundancyRestored }

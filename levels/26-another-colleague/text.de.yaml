@@ -14,9 +14,9 @@ briefing:
     die Art des Ausfalls variieren je nach Durchlauf. Wenn Sie die URL dieser Seite weitergeben, können andere
     dieselbe Variante spielen.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }
-  - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf jedem Knoten" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
+  - { label: Exchange-Programmdateien, value: "{plan:programFiles.path} auf jedem Knoten" }
   - { label: Anzahl der Fehler, value: "5" }
 objectives:
   redundancy:

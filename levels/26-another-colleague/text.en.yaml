@@ -13,9 +13,9 @@ briefing:
     Advice: Complete your work before a component fails around midday. The errors and the failing component
     vary from run to run. To let someone else play the same variant, send them the URL of this page.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
-  - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on each node" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
+  - { label: Exchange program files, value: "{plan:programFiles.path} on each node" }
   - { label: Errors to find, value: "5" }
 objectives:
   redundancy:

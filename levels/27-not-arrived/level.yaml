@@ -133,6 +133,10 @@ twists:
       - id: stopped
         past: [{ wait: 15m, do: { type: stopClusterService, node: NODE1 } }]
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31, spareAddress: 10.1.0.41 }
+
 objectives:
   - id: mail
     need: { kind: everyoneServed }

@@ -11,9 +11,9 @@ briefing:
     Advice: Investigate before you make changes. A colleague has already asked, “Why don't we just restart the
     other server too?”
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
-  - { label: Spare IP address, value: "10.1.0.41, mask 255.255.0.0" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S, usually on NODE1" }
+  - { label: Spare IP address, value: "{plan:EVS1.spareAddress}, mask 255.255.0.0" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
   - { label: Cluster service account, value: "svc-cluster" }
 objectives:

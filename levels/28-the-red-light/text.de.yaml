@@ -14,11 +14,11 @@ briefing:
   - >-
     Hinweise: Beheben Sie die Störung, bevor um 10:00 Uhr die Prüfer eintreffen.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
-  - { label: Clusterdienstkonto, value: "svc-cluster, Active Directory-Kennwort Heart-8eat" }
-  - { label: NODE2, value: "Public: 10.1.0.22, Maske 255.255.0.0, Gateway 10.1.0.1, Port 3 von LAN-SW1" }
+  - { label: Clusterdienstkonto, value: "svc-cluster, Active Directory-Kennwort {plan:svc-cluster.password}" }
+  - { label: NODE2, value: "Public: {plan:NODE2.address}, Maske 255.255.0.0, Gateway 10.1.0.1, Port 3 von LAN-SW1" }
 objectives:
   redundancy:
     title: Redundanz wiederherstellen

@@ -12,11 +12,11 @@ briefing:
   - >-
     Advice: Resolve the alert before the auditors arrive at 10:00 AM.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
-  - { label: Cluster service account, value: "svc-cluster, Active Directory password Heart-8eat" }
-  - { label: NODE2, value: "Public: 10.1.0.22, mask 255.255.0.0, gateway 10.1.0.1, port 3 of LAN-SW1" }
+  - { label: Cluster service account, value: "svc-cluster, Active Directory password {plan:svc-cluster.password}" }
+  - { label: NODE2, value: "Public: {plan:NODE2.address}, mask 255.255.0.0, gateway 10.1.0.1, port 3 of LAN-SW1" }
 objectives:
   redundancy:
     title: Restore redundancy

@@ -14,7 +14,7 @@ briefing:
   - >-
     Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q" }
   - label: Ersatzdatenträger für das Quorum
     value: "Datenträger 3, Laufwerk R (Ressource Disk R: in der Gruppe Spare)"

@@ -12,7 +12,7 @@ briefing:
   - >-
     Advice: Work quickly, because 300 users on the early shift are already waiting for their email.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q" }
   - { label: Spare quorum disk, value: "Disk 3, drive R (resource Disk R: in the Spare group)" }
   - { label: Exchange Virtual Server, value: "EVS1, last hosted on NODE1" }

@@ -103,6 +103,9 @@ twists:
       - id: name-owners
         past: [{ wait: 500h, do: { type: setResourceProperties, resource: EVS1 Network Name, possibleOwners: [NODE1] } }]
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: mail
     need: { kind: faultSurvived, fault: first }

@@ -13,7 +13,7 @@ briefing:
     Advice: Before you intervene, check whether automatic recovery is already in progress. If recovery has
     started, decide how long you can wait for it to finish.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1, disk S" }
 objectives:
   mail:

@@ -106,6 +106,11 @@ twists:
       - id: address # F-21
         past: [{ wait: 13h10m, do: { type: injectFault, fault: duplicateAddress, target: { kind: resource, resource: EVS2 IP Address } } }]
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+  - { kind: networkName, name: EVS2, address: 10.1.0.32, spareAddress: 10.1.0.42 }
+
 objectives:
   - id: mail
     need: { kind: everyoneServed }

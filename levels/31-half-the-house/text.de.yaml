@@ -13,10 +13,10 @@ briefing:
     Aufgabe: Stellen Sie den Postfachzugriff im zweiten Stock wieder her und sorgen Sie danach für
     vollständige Redundanz.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: EVS1, value: "Erster Stock, 10.1.0.31, Datenträger S, auf NODE1" }
-  - { label: EVS2, value: "Zweiter Stock, 10.1.0.32, Datenträger T und U (U ist fast leer), auf NODE2" }
-  - { label: Freie IP-Adresse, value: "10.1.0.42, Maske 255.255.0.0" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
+  - { label: EVS1, value: "Erster Stock, {plan:EVS1.address}, Datenträger S, auf NODE1" }
+  - { label: EVS2, value: "Zweiter Stock, {plan:EVS2.address}, Datenträger T und U (U ist fast leer), auf NODE2" }
+  - { label: Freie IP-Adresse, value: "{plan:EVS2.spareAddress}, Maske 255.255.0.0" }
 objectives:
   mail:
     title: Postfachzugriff für alle Benutzer wiederherstellen

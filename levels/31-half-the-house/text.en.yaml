@@ -11,10 +11,10 @@ briefing:
   - >-
     Task: Restore mailbox access for the second floor, and then make sure that the cluster is fully redundant.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: EVS1, value: "First floor, 10.1.0.31, disk S, on NODE1" }
-  - { label: EVS2, value: "Second floor, 10.1.0.32, disks T and U (U is nearly empty), on NODE2" }
-  - { label: Spare IP address, value: "10.1.0.42, mask 255.255.0.0" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: EVS1, value: "First floor, {plan:EVS1.address}, disk S, on NODE1" }
+  - { label: EVS2, value: "Second floor, {plan:EVS2.address}, disks T and U (U is nearly empty), on NODE2" }
+  - { label: Spare IP address, value: "{plan:EVS2.spareAddress}, mask 255.255.0.0" }
 objectives:
   mail:
     title: Restore mailbox access for all users

@@ -151,6 +151,9 @@ twists:
       - id: certificate # E-75
         past: [{ wait: 13h10m, do: { type: setProtocolProperties, node: NODE1, server: EVS1, protocol: http, requireSsl: true } }]
 
+plan:
+  - { kind: nlbCluster, name: mail.corp.example, address: 10.1.0.50, mask: 255.255.0.0 }
+
 objectives:
   - id: mail
     need: { kind: everyoneServed }

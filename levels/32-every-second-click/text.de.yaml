@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Stellen Sie Outlook Web Access für die 200 Benutzer wieder her, die über WEB1 und WEB2 auf
     mail.corp.example zugreifen. Sorgen Sie danach für vollständige Redundanz.
 plan:
-  - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
+  - { label: NLB-Cluster, value: "mail.corp.example, {plan:mail.corp.example.address}, Hosts WEB1 und WEB2" }
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2, EVS1 auf NODE1" }
   - { label: Back-End-Verbindung, value: "HTTP über Port 80 (EVS1 hat kein Zertifikat)" }
 objectives:

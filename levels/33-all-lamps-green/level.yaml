@@ -112,6 +112,13 @@ twists:
       - id: adapter
         faults: [{ id: failure, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [40m, 80m] }]
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: connection, node: NODE1, address: 10.1.0.21, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+  - { kind: connection, node: NODE2, address: 10.1.0.22, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
+  - { kind: connection, node: NODE1, address: 192.168.10.1, mask: 255.255.255.0 }
+  - { kind: connection, node: NODE2, address: 192.168.10.2, mask: 255.255.255.0 }
+
 objectives:
   - id: both
     need: { kind: clusterFormed, nodes: 2 }

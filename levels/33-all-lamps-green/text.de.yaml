@@ -15,12 +15,12 @@ briefing:
   - >-
     Hinweise: Derzeit können alle 400 Benutzer auf ihre Postfächer zugreifen.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
-  - { label: Public, value: "10.1.0.21 und 10.1.0.22, über LAN-SW1, Rolle „Alle Kommunikationen“" }
+  - { label: Public, value: "{plan:NODE1.address} und {plan:NODE2.address}, über LAN-SW1, Rolle „Alle Kommunikationen“" }
   - label: Private
     value: >-
-      192.168.10.1 und 192.168.10.2, Maske 255.255.255.0, Crossover-Kabel zwischen den NIC2-Anschlüssen, Rolle
+      {plan:NODE1.address.2} und {plan:NODE2.address.2}, Maske 255.255.255.0, Crossover-Kabel zwischen den NIC2-Anschlüssen, Rolle
       „Nur interne Clusterkommunikation“
 objectives:
   both:

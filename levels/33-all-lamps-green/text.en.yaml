@@ -13,12 +13,12 @@ briefing:
   - >-
     Advice: All 400 users can currently access their mailboxes.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
-  - { label: Public, value: "10.1.0.21 and 10.1.0.22, connected through LAN-SW1, all communications" }
+  - { label: Public, value: "{plan:NODE1.address} and {plan:NODE2.address}, connected through LAN-SW1, all communications" }
   - label: Private
     value: >-
-      192.168.10.1 and 192.168.10.2, mask 255.255.255.0, crossover cable between the NIC2 ports, internal
+      {plan:NODE1.address.2} and {plan:NODE2.address.2}, mask 255.255.255.0, crossover cable between the NIC2 ports, internal
       cluster communications only
 objectives:
   both:

@@ -118,6 +118,10 @@ twists:
           - { do: { type: shutDownComputer, node: NODE1 } }
           - { wait: 15m, do: { type: healFault, fault: gateway, target: { kind: network, network: Public } } }
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: mail
     need: { kind: everyoneServed }

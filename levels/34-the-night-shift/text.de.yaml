@@ -17,9 +17,9 @@ briefing:
     Hinweise: Sie müssen ohne die Hilfe Ihres Kollegen auskommen. Er schläft und ist telefonisch nicht
     erreichbar.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - label: Virtueller Exchange-Server
-    value: EVS1, 10.1.0.31, Datenträger S, normalerweise auf NODE1
+    value: 'EVS1, {plan:EVS1.address}, Datenträger S, normalerweise auf NODE1'
   - label: Netzwerkname von EVS1
     value: DNS-Registrierung erforderlich, Kerberos-Authentifizierung aktiviert
   - label: Netzwerke

@@ -14,8 +14,8 @@ briefing:
   - >-
     Advice: You must work without help from your colleague, who is asleep and cannot be reached by phone.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S, usually on NODE1" }
   - { label: EVS1 network name, value: "DNS registration required, Kerberos authentication enabled" }
   - label: Networks
     value: Public for all communications, Private for internal cluster communications only

@@ -104,6 +104,9 @@ twists:
       - id: then-system-disk
         faults: [{ id: second, kind: systemDisk, target: { kind: ownerOfEvs }, delay: [32m, 42m] }]
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: first
     need: { kind: faultSurvived, fault: first }

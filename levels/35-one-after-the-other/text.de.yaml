@@ -14,7 +14,7 @@ briefing:
     Hinweise: Die Postfächer müssen bis spät am Abend verfügbar sein. Viele der 400 Benutzer arbeiten am
     Quartalsabschluss.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
   - label: Verkabelung von NODE1
     value: NIC1 an Port 2 von LAN-SW1, HBA1 an A0, HBA2 an B0, PSU1 an PDU-A, PSU2 an UPS-A

@@ -12,7 +12,7 @@ briefing:
     Advice: Email must remain available until late in the evening. Many of the 400 users are working on the
     quarter-end close.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
   - label: NODE1 cabling
     value: NIC1 to port 2 on LAN-SW1, HBA1 to A0, HBA2 to B0, PSU1 to PDU-A, PSU2 to UPS-A

@@ -75,6 +75,10 @@ past:
     - { do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1] } }
   lasts: 504h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: work
     need: { kind: failbackAllowed, group: EVS1, preferredOwner: true }

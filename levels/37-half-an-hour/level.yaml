@@ -79,6 +79,10 @@ past:
 
 timing: { asrBackupMs: 4m }
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: work
     need: { kind: nodesBackedUp, nodes: 1, offSystemDisk: true }

@@ -16,8 +16,8 @@ briefing:
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
   - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
 objectives:

@@ -14,8 +14,8 @@ briefing:
     technician visit takes 20 minutes. Unless the problem is resolved by 10:45 AM, Tom will move EVS1 to the
     other node, which interrupts all users.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
   - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }

@@ -11,8 +11,8 @@ briefing:
   - >-
     Advice: Read Tom's messages carefully, because he does not always say exactly what he has changed.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
   - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }

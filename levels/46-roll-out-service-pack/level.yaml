@@ -109,6 +109,10 @@ twists:
       - { id: array-strip, past: [{ do: { type: disconnectCable, port: ARRAY1/psu1 } }] }
       - { id: heartbeat-cable, past: [{ do: { type: disconnectCable, port: NODE2/nic2 } }] }
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: backup # Y-7
     need: { kind: storesBackedUp, evs: EVS1, beforePack: 2 }

@@ -22,8 +22,8 @@ briefing:
   - >-
     Tools: Sie benötigen das Programm „Sicherung“, Exchange Service Pack-Setup und die Clusterverwaltung.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, 300 Benutzer" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, 300 Benutzer" }
   - { label: Aktuelle Version von EVS1, value: "Service Pack 1, Build 7226.6" }
   - { label: Zielversion, value: "Service Pack 2, Build 7638.2" }
   - { label: Zielknoten für EVS1, value: "Beliebig" }

@@ -103,6 +103,10 @@ twists:
           - { wait: 49h27m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
           - { wait: 11m, do: { type: injectFault, fault: controllerRestart, target: { kind: device, device: DC1 } } }
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+
 objectives:
   - id: mail
     need: { kind: directoryAvailable, evs: EVS1 }

@@ -16,8 +16,8 @@ briefing:
     Der Cluster muss danach vollständig redundant sein und eine unterstützte Konfiguration haben. Schließen
     Sie die Arbeiten bis 10:30 Uhr ab.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}" }
   - { label: Netzwerkname von EVS1, value: "DNS-Registrierung erforderlich, Kerberos-Authentifizierung aktiviert" }
   - { label: Einziger Domänencontroller, value: "DC1, 10.1.0.10, zugleich DNS-Server und globaler Katalog" }
   - { label: Updateplan für DC1, value: "Automatischer Neustart zwischen 7:00 und 8:00 Uhr, Dauer bis zu 15 Minuten" }

@@ -85,6 +85,9 @@ past:
     - { wait: 3m, do: { type: setResourceProperties, resource: EVS1 IP Address, parameters: { address: 10.1.0.41 } } }
   lasts: 24h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: ticket
     need: { kind: noComplaints, evs: EVS1 }

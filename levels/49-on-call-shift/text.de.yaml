@@ -16,9 +16,9 @@ briefing:
     Hinweise: Die Zeit zwischen den Störungen können Sie vorspulen.
 plan:
   - label: Cluster
-    value: MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2
+    value: 'MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2'
   - label: EVS1
-    value: 10.1.0.41 (bisher 10.1.0.31), Datenbanken auf Laufwerk S (Datenträger 2)
+    value: '{plan:keepAddress.address} (bisher 10.1.0.31), Datenbanken auf Laufwerk S (Datenträger 2)'
   - label: Domänencontroller
     value: DC1, 10.1.0.10, zugleich DNS- und WINS-Server
   - label: Archivfreigabe

@@ -15,9 +15,9 @@ briefing:
     Advice: Between incidents, you can select “Skip to the next alert”.
 plan:
   - label: Cluster
-    value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2
+    value: 'MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2'
   - label: EVS1
-    value: 10.1.0.41 (previously 10.1.0.31), databases on drive S (disk 2)
+    value: '{plan:keepAddress.address} (previously 10.1.0.31), databases on drive S (disk 2)'
   - label: Domain controller
     value: DC1, 10.1.0.10, also the DNS and WINS server
   - label: Archive share

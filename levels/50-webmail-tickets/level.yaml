@@ -148,6 +148,10 @@ twists:
       - id: web-hangs # F2-60
         faults: [{ id: change, kind: webHang, target: { kind: node, node: WEB2 }, delay: [0s, 0s] }]
 
+plan:
+  - { kind: networkName, name: EVS1, address: 10.1.0.31 }
+  - { kind: nlbCluster, name: mail.corp.example, address: 10.1.0.50, mask: 255.255.0.0 }
+
 objectives:
   # A host header in IIS Manager or a stopped NLB host ends the complaints, but does not repair the fault.
   - id: cause

@@ -17,8 +17,8 @@ briefing:
     Advice: You are authorized to change any server or network setting.
 plan:
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31" }
-  - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, hosts WEB1 and WEB2" }
+  - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}" }
+  - { label: NLB cluster, value: "mail.corp.example, {plan:mail.corp.example.address}, hosts WEB1 and WEB2" }
   - { label: Outlook users, value: "300" }
   - { label: Outlook Web Access users, value: "200 in the server subnet, 100 in the branch office behind the router" }
 objectives:

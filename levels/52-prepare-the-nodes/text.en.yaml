@@ -14,11 +14,11 @@ briefing:
     Active Directory Users and Computers and configure NODE2, or ask a colleague and check the result. As a
     test, unplug a network cable.
 plan:
-  - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
-  - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
+  - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
+  - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
   - { label: Public network (NIC1), value: "Mask 255.255.0.0, gateway 10.1.0.1, DNS server 10.1.0.10" }
   - { label: Private network (NIC2), value: "Mask 255.255.255.0, no gateway, no DNS server" }
-  - { label: Service account, value: "svc-cluster, password Heart-8eat" }
+  - { label: Service account, value: "svc-cluster, password {plan:svc-cluster.password}" }
 objectives:
   first-node:
     title: Set both IP addresses on NODE1

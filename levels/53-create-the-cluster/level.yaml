@@ -72,10 +72,10 @@ objectives:
   - id: first-node
     need: { kind: clusterFormed, nodes: 1 }
     plan:
-      - { kind: volume, disk: 1, letter: Q }
-      - { kind: volume, disk: 2, letter: S }
+      - { kind: volume, disk: 1, letter: Q, clustered: true }
+      - { kind: volume, disk: 2, letter: S, clustered: true }
       - { kind: networkName, name: MAILCLUS, address: 10.1.0.30, mask: 255.255.0.0 }
-      - { kind: serviceAccount, name: svc-cluster }
+      - { kind: serviceAccount, name: svc-cluster, password: Heart-8eat }
       - { kind: quorum, resource: Q }
     steps:
       - { id: one-server, need: { kind: nodeTurnedOff, node: NODE2 } }

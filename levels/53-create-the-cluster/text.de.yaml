@@ -20,8 +20,8 @@ briefing:
 plan:
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
-  - { label: Dienstkonto, value: "svc-cluster, Kennwort Heart-8eat" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
+  - { label: Dienstkonto, value: "svc-cluster, Kennwort {plan:svc-cluster.password}" }
 objectives:
   first-node:
     title: Cluster auf NODE1 erstellen

@@ -16,8 +16,8 @@ briefing:
 plan:
   - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
   - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
-  - { label: Service account, value: "svc-cluster, password Heart-8eat" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
+  - { label: Service account, value: "svc-cluster, password {plan:svc-cluster.password}" }
 objectives:
   first-node:
     title: Create the cluster on NODE1

@@ -67,6 +67,9 @@ past:
     - { wait: 10m, do: { type: moveGroup, group: Cluster Group, to: NODE2 } }
   lasts: 2h
 
+plan:
+  - { kind: networkName, name: MAILCLUS, address: 10.1.0.30 }
+
 objectives:
   - id: msdtc
     need: { kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator }

@@ -16,9 +16,9 @@ briefing:
     Exchange-Setup auf NODE1 aus. Installieren Sie Exchange dann auf NODE2, oder bitten Sie eine Kollegin und
     prüfen Sie das Ergebnis. Verschieben Sie zum Test die Cluster Group.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
   - { label: MSDTC, value: "In der Cluster Group, abhängig von Cluster Name und Disk Q:" }
-  - { label: Exchange-Programmdateien, value: "C:\\Program Files\\Exchsrvr auf jedem Knoten" }
+  - { label: Exchange-Programmdateien, value: "{plan:programFiles.path} auf jedem Knoten" }
 objectives:
   msdtc:
     title: MSDTC-Ressource erstellen und online schalten

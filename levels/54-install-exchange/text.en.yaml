@@ -14,9 +14,9 @@ briefing:
     Then install Exchange on NODE2, or ask a colleague and check the result. As a test, move the Cluster
     Group.
 plan:
-  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
   - { label: MSDTC, value: "In the Cluster Group, depends on Cluster Name and Disk Q:" }
-  - { label: Exchange program files, value: "C:\\Program Files\\Exchsrvr on each node" }
+  - { label: Exchange program files, value: "{plan:programFiles.path} on each node" }
 objectives:
   msdtc:
     title: Create the MSDTC resource and bring it online

@@ -21,12 +21,12 @@ briefing:
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet.
 plan:
-  - { label: Public network, value: 'NIC1 to LAN-SW1: 10.1.0.21 (NODE1), 10.1.0.22 (NODE2)' }
-  - { label: Private network, value: 'Only NIC2 of each node to LAN-SW2: 192.168.10.1 (NODE1), 192.168.10.2 (NODE2)' }
-  - { label: Cluster, value: 'FILECLUS, 10.1.0.30' }
-  - { label: File server, value: 'FS1, 10.1.0.40, Cluster Disk 2' }
+  - { label: Public network, value: 'NIC1 to LAN-SW1: {plan:NODE1.address} (NODE1), {plan:NODE2.address} (NODE2)' }
+  - { label: Private network, value: 'Only NIC2 of each node to LAN-SW2: {plan:NODE1.address.2} (NODE1), {plan:NODE2.address.2} (NODE2)' }
+  - { label: Cluster, value: 'FILECLUS, {plan:FILECLUS.address}' }
+  - { label: File server, value: 'FS1, {plan:FS1.address}, Cluster Disk 2' }
   - { label: Switch power, value: 'LAN-SW1 to UPS-A, LAN-SW2 to PDU-A' }
-  - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standard settings, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   validate:
     title: Pass validation without warnings

@@ -24,7 +24,7 @@ plan:
   - { label: Azure-Speicherkonto, value: 'corpwitness, aktueller Zugriffsschlüssel Key-One' }
   - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }
   - { label: Stromversorgung, value: 'LAN-SW1 an UPS-A, LAN-SW2 an PDU-A' }
-  - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standardeinstellungen, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   observe:
     title: Beide Abstürze beobachten

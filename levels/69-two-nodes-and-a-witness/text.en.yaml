@@ -21,7 +21,7 @@ plan:
   - { label: Azure storage account, value: 'corpwitness, current access key Key-One' }
   - { label: Networks, value: 'NIC1 of each node to LAN-SW1, and only their NIC2 to LAN-SW2' }
   - { label: Switch power, value: 'LAN-SW1 to UPS-A, LAN-SW2 to PDU-A' }
-  - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standard settings, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   observe:
     title: Watch both crashes

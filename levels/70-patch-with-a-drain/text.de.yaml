@@ -20,7 +20,7 @@ plan:
   - { label: Updatepaket, value: 'C:\Updates\KB5099001.msu' }
   - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }
   - { label: Stromversorgung, value: 'LAN-SW1 an UPS-A, LAN-SW2 an PDU-A' }
-  - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standardeinstellungen, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   first:
     title: Einen Knoten aktualisieren und fortsetzen

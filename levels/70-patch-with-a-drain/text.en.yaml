@@ -18,7 +18,7 @@ plan:
   - { label: Update package, value: 'C:\Updates\KB5099001.msu' }
   - { label: Networks, value: 'NIC1 of each node to LAN-SW1, and only their NIC2 to LAN-SW2' }
   - { label: Switch power, value: 'LAN-SW1 to UPS-A, LAN-SW2 to PDU-A' }
-  - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standard settings, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   first:
     title: Update and resume one node

@@ -123,6 +123,7 @@ twists:
 constraints: [{ kind: noInterruption }, { kind: noNeedlessCalls }]
 
 plan:
+  - { kind: connection, node: MGMT1, address: 10.1.0.15, mask: 255.255.0.0, gateway: 10.1.0.1, dns: 10.1.0.10 }
   - { kind: powerCords, devices: [NODE1, NODE2, MGMT1], sources: [PDU-A, UPS-A] }
   - { kind: powerCords, devices: [LAN-SW1], sources: [UPS-A] }
   - { kind: powerCords, devices: [LAN-SW2], sources: [PDU-A] }

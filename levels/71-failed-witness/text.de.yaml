@@ -16,12 +16,12 @@ briefing:
     gewartet. Suchen Sie in PowerShell und im Rack. Für Berechtigungen und defekte Hardware können Sie
     einen Techniker rufen.
 plan:
-  - { label: Zeugenfreigabe, value: '\\MGMT1\witness (10.1.0.15)' }
+  - { label: Zeugenfreigabe, value: '\\MGMT1\witness ({plan:MGMT1.address})' }
   - { label: Azure-Speicherkonto, value: 'corpwitness, aktueller Zugriffsschlüssel Key-Two' }
   - { label: Zeugendatenträger, value: 'Cluster Disk 1, Laufwerk Q' }
   - { label: Stromversorgung, value: 'Jeder Knoten und MGMT1 an PDU-A und UPS-A, LAN-SW1 an UPS-A, LAN-SW2 an PDU-A' }
   - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }
-  - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standardeinstellungen, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   witness:
     title: Die dritte Stimme wiederherstellen

@@ -25,7 +25,7 @@ plan:
   - { label: Standortverbindung, value: 'Anschluss 16 an LAN-SW1 und LAN-SW2' }
   - { label: Zeugenfreigabe, value: '\\DC2\witness' }
   - { label: Azure-Speicherkonto, value: 'corpwitness, aktueller Zugriffsschlüssel Key-One' }
-  - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standardeinstellungen, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   restore:
     title: Zugriff auf FS1 wiederherstellen

@@ -23,7 +23,7 @@ plan:
   - { label: Site link, value: 'Port 16 on LAN-SW1 and LAN-SW2' }
   - { label: Witness share, value: '\\DC2\witness' }
   - { label: Azure storage account, value: 'corpwitness, current access key Key-One' }
-  - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standard settings, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   restore:
     title: Restore access to FS1

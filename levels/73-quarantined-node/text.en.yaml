@@ -15,10 +15,10 @@ briefing:
     networks. An intermittent fault can pass a single test, so watch the rack for a few minutes and repeat
     your tests in PowerShell. For failed hardware, you can call a technician.
 plan:
-  - { label: Public network, value: 'NIC1 to LAN-SW1: 10.1.0.21 (NODE1), 10.1.0.22 (NODE2)' }
-  - { label: Private network, value: 'Only NIC2 of each node to LAN-SW2: 192.168.10.1 (NODE1), 192.168.10.2 (NODE2)' }
+  - { label: Public network, value: 'NIC1 to LAN-SW1: {plan:NODE1.address} (NODE1), {plan:NODE2.address} (NODE2)' }
+  - { label: Private network, value: 'Only NIC2 of each node to LAN-SW2: {plan:NODE1.address.2} (NODE1), {plan:NODE2.address.2} (NODE2)' }
   - { label: Power, value: 'Each node and ARRAY1 to PDU-A and UPS-A, DC1 and the switches to either' }
-  - { label: Standard settings, value: 'SameSubnetThreshold 20, QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standard settings, value: 'SameSubnetThreshold {plan:clusterSettings.sameSubnetThreshold}, QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
   - { label: Votes, value: 'NodeWeight 1 on both nodes, Cluster Disk 1 as the witness' }
 objectives:
   rejoin:

@@ -6,6 +6,13 @@ blunders:
     leaveOut: [prepare, drain-first, resume-first]
     expect: { outcome: won, medal: silver }
 
+  # The cluster is repaired, but the script does not notice that the witness goes offline again.
+  - id: repairs-only-the-cluster
+    for: ignores-witness
+    tempting: true
+    leaveOut: [recover]
+    expect: { outcome: won, medal: bronze }
+
   - id: restarts-without-a-drain
     leaveOut: [drain-third, resume-third]
     expect: { outcome: won, medal: silver }

@@ -91,18 +91,24 @@ past:
   lasts: 2h
 
 twists:
-  # Each variant has the condition that its script fails to handle.
+  # Each variant has the condition that its script fails to handle. A colleague brings it about again after the
+  # first node, so repairing the cluster beforehand does not make the flawed script safe.
   - draw: 1
     from:
       # The drain fails, which only -Wait reports (WS-54, WS-83).
       - id: no-wait
         past:
           - { wait: 2m, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1] } }
+        colleagues:
+          - { id: relapse, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE3] }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
       # The drain is rejected, because no other node is up (WS-83).
       - id: ignores-errors
         past:
           - { wait: 2m, do: { type: pauseNode, node: NODE2 } }
           - { do: { type: pauseNode, node: NODE3 } }
+        colleagues:
+          - { id: relapse, do: { type: pauseNode, node: NODE1 }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
+          - { id: second-pause, do: { type: pauseNode, node: NODE3 }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
       # A node is still paused after its restart (WS-56), so the third drain is rejected.
       - id: never-resumes
       # With two voting nodes, a restart needs the witness's vote (WS-74, WS-75).
@@ -110,6 +116,8 @@ twists:
         past:
           - { wait: 2m, do: { type: setNodeWeight, node: NODE3, weight: 0 } }
           - { wait: 1m, do: { type: offlineResource, resource: Cluster Disk 1 } }
+        colleagues:
+          - { id: relapse, do: { type: offlineResource, resource: Cluster Disk 1 }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
 
 scripts:
   - for: no-wait
@@ -213,7 +221,7 @@ scripts:
           Resume-ClusterNode $node -Cluster $cluster
       }
 
-constraints: [{ kind: rollingUpdate }, { kind: drainFirst }]
+constraints: [{ kind: rollingUpdate }, { kind: drainFirst }, { kind: witnessFirst }]
 
 plan:
   - { kind: powerCords, devices: [LAN-SW1], sources: [UPS-A] }

@@ -1,4 +1,4 @@
-# Removes the condition at which the corrected script stops, and then does what that script does (WS-56).
+# Does what the corrected script does (WS-56), and removes each condition at which that script stops.
 steps:
   - { for: no-wait, name: prepare, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1, NODE2, NODE3] } }
   - { for: ignores-errors, name: prepare, do: { type: resumeClusterNode, node: NODE2 } }
@@ -10,11 +10,15 @@ steps:
   - { name: restart-first, wait: 4m, do: { type: restartComputer, node: NODE1 } }
   - { name: resume-first, wait: 2m, patience: 15m, do: { type: resumeClusterNode, node: NODE1 } }
 
+  - { for: ignores-errors, name: recover, wait: 1m, patience: 15m, do: { type: resumeClusterNode, node: NODE1 } }
+  - { for: ignores-errors, name: recover, do: { type: resumeClusterNode, node: NODE3 } }
+  - { for: ignores-witness, name: recover, wait: 1m, patience: 15m, do: { type: onlineResource, resource: Cluster Disk 1 } }
   - { name: drain-second, wait: 1m, do: { type: drainNode, node: NODE2 } }
   - { name: update-second, wait: 1m, do: { type: installUpdate, node: NODE2 } }
   - { name: restart-second, wait: 4m, do: { type: restartComputer, node: NODE2 } }
   - { name: resume-second, wait: 2m, patience: 15m, do: { type: resumeClusterNode, node: NODE2 } }
 
+  - { for: no-wait, name: recover, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1, NODE2, NODE3] } }
   - { name: drain-third, wait: 1m, do: { type: drainNode, node: NODE3 } }
   - { name: update-third, wait: 1m, do: { type: installUpdate, node: NODE3 } }
   - { name: restart-third, wait: 4m, do: { type: restartComputer, node: NODE3 } }

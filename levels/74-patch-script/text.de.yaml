@@ -6,7 +6,8 @@ briefing:
   - >-
     Situation: Es ist 18:00 Uhr. Alle drei Knoten brauchen noch heute ein Sicherheitsupdate, während 300
     Benutzer auf FS1 arbeiten. Eine Kollegin hat dafür ein Skript hinterlassen. Es ist ungetestet und enthält
-    einen Fehler, und den Cluster hat diese Woche niemand geprüft.
+    einen Fehler, und den Cluster hat diese Woche niemand geprüft. Auch Ihr Kollege Tom arbeitet heute Abend
+    daran.
   - >-
     Konzept: Ein Wartungsskript muss prüfen, ob der Cluster einen Knoten entbehren kann, jeden Schritt
     abwarten, beim ersten Fehler abbrechen und jeden Knoten wieder in Betrieb nehmen.
@@ -24,7 +25,7 @@ plan:
   - { label: Updatepaket, value: 'C:\Updates\KB5099001.msu' }
   - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }
   - { label: Stromversorgung, value: 'LAN-SW1 an UPS-A, LAN-SW2 an PDU-A' }
-  - { label: Standardeinstellungen, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standardeinstellungen, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   first:
     title: Einen Knoten aktualisieren und fortsetzen
@@ -42,7 +43,8 @@ objectives:
       - >-
         Hat das Skript abgebrochen, lesen Sie die Fehlermeldung, und prüfen Sie die Knoten mit
         `Get-ClusterNode -Cluster FILECLUS`.
-      - - Setzen Sie jeden angehaltenen Knoten fort, etwa mit `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
+      - - Machen Sie jede Änderung rückgängig, die Tom über den Pager gemeldet hat.
+        - Setzen Sie jeden angehaltenen Knoten fort, etwa mit `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
         - Führen Sie `C:\Scripts\Update-Nodes.ps1` erneut aus.
 twists:
   no-wait: >-
@@ -62,7 +64,20 @@ twists:
     Der Zeuge ist offline, und NODE3 hat keine Stimme. Ein Neustart würde daher das Quorum kosten.
     Führen Sie auch
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS` aus.
+tickets:
+  no-wait:
+    from: Tom, Ihr Kollege
+    says: Ich habe Cluster Disk 2 für einen kurzen Test auf NODE3 beschränkt. Ändern Sie das ruhig, wenn es stört.
+  ignores-errors:
+    from: Tom, Ihr Kollege
+    says: Ich habe NODE1 und NODE3 angehalten, um die Firmware zu prüfen. Setzen Sie sie bei Bedarf fort.
+  ignores-witness:
+    from: Tom, Ihr Kollege
+    says: Ich habe Cluster Disk 1 zur Prüfung offline geschaltet. Schalten Sie ihn bei Bedarf wieder online.
 tempting:
+  repairs-only-the-cluster: >-
+    Der Cluster kann sich ändern, während ein Skript läuft. Prüft es den Zeugen nicht vor jedem Knoten, startet
+    es einen Knoten neu, dessen Stimme der Cluster braucht.
   runs-it-unchanged: Das Skript startet NODE1 neu, obwohl kein anderer Knoten FS1 übernehmen kann.
   restarts-without-a-drain: >-
     Startet ein Skript einen Knoten neu, dessen Rollenausgleich gescheitert ist, fallen seine Rollen beim
@@ -70,6 +85,7 @@ tempting:
   forgets-to-resume: >-
     Ein Neustart setzt einen Knoten nicht fort. Solange er angehalten ist, kann er FS1 nicht übernehmen.
 mistakes:
+  repairs-only-the-cluster: Teilnehmende reparieren den Cluster, lassen das Skript aber den Zeugen nicht prüfen.
   runs-it-unchanged: Teilnehmende führen das Skript aus, ohne es zu lesen.
   restarts-without-a-drain: Teilnehmende lassen das Skript einen Knoten ohne Rollenausgleich neu starten.
   forgets-to-resume: Teilnehmende halten die Arbeit für erledigt, weil das Skript beendet ist.

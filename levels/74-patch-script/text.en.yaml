@@ -5,7 +5,7 @@ briefing:
   - >-
     Situation: It is 6:00 PM, and all three nodes need a security update tonight while 300 users work on FS1.
     A colleague left you a script for the job. It is untested and has one flaw, and nobody has checked the
-    cluster this week.
+    cluster this week. Tom, another administrator, is also working on it tonight.
   - >-
     Concept: A maintenance script must check that the cluster can spare a node, wait for each step, stop at
     the first error, and return each node to service.
@@ -21,7 +21,7 @@ plan:
   - { label: Update package, value: 'C:\Updates\KB5099001.msu' }
   - { label: Networks, value: 'NIC1 of each node to LAN-SW1, and only their NIC2 to LAN-SW2' }
   - { label: Switch power, value: 'LAN-SW1 to UPS-A, LAN-SW2 to PDU-A' }
-  - { label: Standard settings, value: 'QuarantineThreshold 3, QuarantineDuration 7200' }
+  - { label: Standard settings, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:
   first:
     title: Update and resume one node
@@ -37,7 +37,8 @@ objectives:
     hints:
       - The script needs several minutes for each node. Let the clock run, and watch its output.
       - If the script has stopped, read its error, and check the nodes with `Get-ClusterNode -Cluster FILECLUS`.
-      - - Resume each paused node, as in `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
+      - - Undo any change that Tom has reported on the pager.
+        - Resume each paused node, as in `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
         - Run `C:\Scripts\Update-Nodes.ps1` again.
 twists:
   no-wait: >-
@@ -55,12 +56,26 @@ twists:
     `if ((Get-ClusterQuorum -Cluster $cluster).QuorumResource.State -ne 'Online') { throw 'No witness' }`.
     The witness is offline and NODE3 has no vote, so a restart would lose quorum. Also run
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS`.
+tickets:
+  no-wait:
+    from: Tom, your colleague
+    says: I've restricted Cluster Disk 2 to NODE3 for a quick test. Change it back if it gets in your way.
+  ignores-errors:
+    from: Tom, your colleague
+    says: I've paused NODE1 and NODE3 to check their firmware. Resume them if you need them.
+  ignores-witness:
+    from: Tom, your colleague
+    says: I've taken Cluster Disk 1 offline to check it. Bring it back online if you need it.
 tempting:
+  repairs-only-the-cluster: >-
+    The cluster can change while a script runs. Unless the script checks the witness before each node, it
+    restarts a node whose vote the cluster needs.
   runs-it-unchanged: The script restarts NODE1 although no other node can take over FS1.
   restarts-without-a-drain: >-
     If a script restarts a node whose drain has failed, the node’s roles stop during the shutdown.
   forgets-to-resume: A restart does not resume a node. While it is paused, FS1 cannot fail over to it.
 mistakes:
+  repairs-only-the-cluster: A trainee repairs the cluster, but does not make the script check the witness.
   runs-it-unchanged: A trainee runs the script without reading it.
   restarts-without-a-drain: A trainee lets the script restart a node that was not drained.
   forgets-to-resume: A trainee assumes that the job is finished because the script has ended.

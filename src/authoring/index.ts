@@ -24,6 +24,7 @@ export {
   type StartingStateId,
   startingStates,
 } from './starting-states.ts';
+export { derivePlannedSettings } from './stated-values.ts';
 export { validateLevel, validateLevelIncrementally } from './validate-level.ts';
 export {
   defaultValidationOptions,

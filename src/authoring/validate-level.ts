@@ -31,6 +31,7 @@ import {
 } from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
 import { findStartWarnings } from './find-start-warnings.ts';
+import { findUncheckedPlanValues } from './stated-values.ts';
 import { findUnknownConstraintName, listUnknownConditionNames } from './unknown-names.ts';
 import { findClueProblems } from './validate-clues.ts';
 import { findDelegationProblems } from './validate-delegations.ts';
@@ -222,6 +223,7 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
     const name = findUnknownConstraintName(world, constraint);
     if (name !== null) addFinding('constraintName', { kind: constraint.kind, name });
   }
+  if (seed === 1) state.remarks.push(...findUncheckedPlanValues(level, world));
   const { length } = session.level.reference;
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
   for (const text of listInvariantViolations(world)) addFinding('invariant', { text });

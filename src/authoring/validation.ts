@@ -23,6 +23,7 @@ export const validationCodes = [
   'stepDone',
   'metAtStart',
   'sheetNode',
+  'planUnchecked',
   'stepOpen',
   'nothingWins',
   'blindGold',

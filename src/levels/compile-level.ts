@@ -30,6 +30,7 @@ import { type LevelFile, levelSchema } from './level-schema.ts';
 import { toMailboxLayouts } from './mailbox-layouts.ts';
 import { normalizeNameCase } from './normalize-name-case.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
+import { applyPlanToTexts } from './plan-text.ts';
 import { faultyRunsSchema, scriptSchema, solutionSchema } from './script-schema.ts';
 import { durationToMs, sizeToMb, timeOfDayToMs, weekdayOffsetMs } from './units.ts';
 import { checkScriptReferences } from './variants.ts';
@@ -71,7 +72,9 @@ export function compileLevel(
   checkPlan(level, errors);
   checkScriptReferences(level, solution, blunders, errors);
   if (errors.list.length > 0) return err(errors.list);
-  const texts = withFallbackTexts(written);
+  const filled = applyPlanToTexts(written, level, errors);
+  if (errors.list.length > 0) return err(errors.list);
+  const texts = withFallbackTexts(filled);
   const setup = { ...toSetup(level), ...colleagues, ...causes, ...delegations.setup };
   const horizonMs = durationToMs(level.horizon);
   return ok({

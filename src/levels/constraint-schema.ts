@@ -14,11 +14,11 @@ export const constraintSchema = z.discriminatedUnion('kind', [
     .describe('Prohibits unplugging, turning off or restarting the server.'),
   z
     .strictObject({ kind: z.literal('offUntilCluster'), node: machineNameSchema })
-    .describe('Prohibits turning the server on before cluster creation has begun.'),
+    .describe('Prohibits running the server until the cluster exists or is being created.'),
   z
     .strictObject({ kind: z.literal('exclusiveDisks') })
     .describe(
-      'Prohibits formatting or corrupting an unclustered disk while two running servers can access it.',
+      'Prohibits formatting or corrupting an unclustered disk that two running servers can access, and running two servers with a formatted disk before cluster creation has begun.',
     ),
   z
     .strictObject({ kind: z.literal('drainFirst') })
@@ -29,6 +29,9 @@ export const constraintSchema = z.discriminatedUnion('kind', [
   z
     .strictObject({ kind: z.literal('rollingUpdate') })
     .describe('Prohibits updating a node that is not paused, or two nodes at the same time.'),
+  z
+    .strictObject({ kind: z.literal('witnessFirst') })
+    .describe('Prohibits updating or restarting a node while the witness is missing, offline or failed.'),
   z
     .strictObject({ kind: z.literal('validateFirst') })
     .describe('Prohibits creating a failover cluster before a complete validation has passed.'),

@@ -44,14 +44,25 @@ export const plannedSettingSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('reservedLetter'), letter })
     .describe('No local drive has this drive letter.'),
   z
-    .strictObject({ kind: z.literal('volume'), disk, letter })
+    .strictObject({
+      kind: z.literal('volume'),
+      disk,
+      letter,
+      clustered: z
+        .boolean()
+        .optional()
+        .describe('Requires a basic disk that, once the cluster exists, is a Physical Disk resource.'),
+    })
     .describe('The shared disk has an NTFS volume with this drive letter.'),
+  z
+    .strictObject({ kind: z.literal('groupDeleted'), group: groupNameSchema })
+    .describe('The cluster has no group with this name.'),
   z
     .strictObject({
       kind: z.literal('networkName'),
       name: machineNameSchema,
       address,
-      mask,
+      mask: mask.optional(),
       spareAddress: address.optional().describe('Another address that is accepted.'),
     })
     .describe('A Network Name resource with this name depends on this IP address.'),
@@ -92,9 +103,9 @@ export const plannedSettingSchema = z.discriminatedUnion('kind', [
       name: dnsNameSchema,
       address,
       mask,
-      mode: z.enum(['unicast', 'multicast', 'igmp']),
-      ports: z.array(z.int().min(0).max(65_535)).max(8),
-      hosts: nodes.describe('The hosts in order of priority. They must start automatically.'),
+      mode: z.enum(['unicast', 'multicast', 'igmp']).optional(),
+      ports: z.array(z.int().min(0).max(65_535)).max(8).optional(),
+      hosts: nodes.optional().describe('The hosts in order of priority. They must start automatically.'),
     })
     .describe('The NLB cluster balances these TCP ports across its hosts with single affinity.'),
   z

@@ -31,7 +31,9 @@ export const levelTextSchema = z.strictObject({
     .array(
       z.strictObject({
         label: line.describe('The purpose of the name or address.'),
-        value: line.describe('The text to enter.'),
+        value: line.describe(
+          'The text to enter. A placeholder such as `{plan:EVS1.address}` inserts a planned value.',
+        ),
       }),
     )
     .default([])

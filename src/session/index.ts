@@ -171,6 +171,7 @@ export {
 export { measureRecovery } from './recovery-metrics.ts';
 export { type ActiveFault, isFaultPresent, listActiveFaults } from './repairs/active-faults.ts';
 export { listDamage, type Problem, previewRepair } from './repairs/problems.ts';
+export { toNewResource } from './repairs/procedure.ts';
 export { findFirstOccurrence, listOppositeEvents } from './repeated-events.ts';
 export { hasRepeatedIncident } from './repeated-incidents.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';

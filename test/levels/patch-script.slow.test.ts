@@ -37,6 +37,23 @@ const repairCluster = (session: Session) =>
     listHintCode(session).flatMap((code) => (code.endsWith('FILECLUS') ? `MGMT1> ${code}` : [])),
   );
 
+/** What undoes the change that the colleague makes after the first node. */
+const recoveries: Readonly<Record<string, string>> = {
+  'no-wait': 'Set-ClusterOwnerNode -Resource "Cluster Disk 2" -Owners NODE1,NODE2,NODE3',
+  'ignores-errors': 'Resume-ClusterNode NODE1,NODE3',
+  'ignores-witness': 'Start-ClusterResource "Cluster Disk 1"',
+};
+
+/** Runs the corrected script. It must stop at the colleague's change, and finish once that is undone. */
+function runCorrectedScript(session: Session, variant: string): void {
+  const recovery = recoveries[variant];
+  if (recovery !== undefined) {
+    expect(playTyped(session, [RUN])).toMatch(/^(?!.*Updating NODE3).*Updating NODE1/s);
+    playTyped(session, [1, `MGMT1> ${recovery} -Cluster FILECLUS`, 1]);
+  }
+  expect(playTyped(session, [RUN])).toMatch(/Updating NODE3/);
+}
+
 function finish(session: Session) {
   runScript(session, [], session.level.setup.deadlineMs + 1);
   return { ...session.report(), mistakes: findMistakes(session) };
@@ -49,11 +66,22 @@ describe.each(variants)('the script that %s', (variant) => {
     expect(finish(session).medal).not.toBe('gold');
   });
 
+  it('does not earn gold unchanged, even if the cluster is repaired first', () => {
+    const session = startVariant(LAB, variant);
+    repairCluster(session);
+    playTyped(session, [1, RUN]);
+    const recovery = recoveries[variant];
+    if (recovery !== undefined) playTyped(session, [`MGMT1> ${recovery} -Cluster FILECLUS`, 1]);
+    const { medal, assessment } = finish(session);
+    expect(medal).not.toBe('gold');
+    expect(assessment?.unsafeActs.length !== 0).toBe(recovery !== undefined);
+  });
+
   it('earns gold after the corrections in the hint', () => {
     const session = startVariant(LAB, variant);
     correctScript(session, variant);
     repairCluster(session);
-    expect(playTyped(session, [RUN])).toMatch(/Updating NODE3/);
+    runCorrectedScript(session, variant);
     expect(finish(session)).toMatchObject({ medal: 'gold', mistakes: [] });
   });
 
@@ -62,7 +90,8 @@ describe.each(variants)('the script that %s', (variant) => {
     correctScript(session, variant);
     expect(playTyped(session, [RUN]).includes('Updating')).toBe(variant === 'never-resumes');
     repairCluster(session);
-    playTyped(session, [1, RUN]);
+    playTyped(session, [1]);
+    if (variant !== 'never-resumes') runCorrectedScript(session, variant);
     expect(finish(session)).toMatchObject({ medal: 'gold', mistakes: [] });
   });
 });

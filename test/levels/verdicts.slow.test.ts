@@ -128,6 +128,16 @@ const expectedReports: Readonly<Record<string, object>> = {
   'dns-on-private-adapter': { medal: 'silver', unfixedCauses: ['node2-new-subnet'] },
   'hard-off-for-adapter': { medal: 'silver', mistakes: [mistake('holdPowerButton', 'powerCut')] },
   'hot-spare-upgraded': { medal: 'gold', mistakes: [] },
+  'switch-off-the-ups': {
+    medal: 'silver',
+    assessment: { weaknesses: [{ weakness: 'upsLost', subject: 'LAN-SW1' }] },
+  },
+  'real-monitor-removed': leaves(['setMonitoring', 'monitorRemoved']),
+  'majority-in-server-group': leaves(['setQuorum', 'quorumInServerGroup']),
+  'documented-password-replaced': deviates('resetPassword', 'planPassword'),
+  'second-node-before-cluster': breaks('pressPowerButton', 'exclusiveDisks'),
+  'patched-without-witness': { ...breaks('installUpdate', 'witnessFirst'), medal: 'bronze' },
+  'dynamic-data-disk': { outcome: 'lost' },
   'tape-drive-is-hardware': { diagnosis: { grade: 'correct' } },
 };
 
@@ -155,6 +165,8 @@ it.each([
     'repair-instead-of-returning-log',
     /Lost mail\n {2}Mailbox Store \(EVS1\) on EVS1 lacks.*eseutil \/p discarded/s,
   ],
+  ['dynamic-data-disk', /Disk 2 is a dynamic disk/],
+  ['majority-in-server-group', /Move “Majority Node Set” to the Cluster Group/],
   ['hard-off-for-adapter', /while it was running\. Shut down a running server/],
   [
     'dns-on-private-adapter',

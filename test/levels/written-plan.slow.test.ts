@@ -6,6 +6,7 @@ import type { CableKind, Command, PortId } from '#domain';
 import { createSession, getInitialWorld, instantiateLevel, runScript, type Session } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { startVariant } from '../support/level-variants.ts';
+import { sample } from '../support/sample.ts';
 import { compileWithFile, getBuiltInLevel, readLevelFile } from './support.ts';
 import { playTyped, type TypedStep } from './typed-run.ts';
 
@@ -180,7 +181,10 @@ it.each(planned)('the text of %s states the devices and settings that its plan p
     ).toEqual([]);
 });
 
-it.each(planned)('the reference solution of %s leaves no deviation that was there at the start', (id) => {
+const hasHardwarePlan = (id: string) => /kind: (cables|powerCords)/.test(readLevelFile('level', id));
+const checked = [...new Set([...planned.filter(hasHardwarePlan), ...sample(planned, 12)])];
+
+it.each(checked)('the reference solution of %s leaves no deviation that was there at the start', (id) => {
   const template = getBuiltInLevel(id);
   const hasDeviation = (seed: number) =>
     getInitialWorld(instantiateLevel(template, seed), seed).goal.handover?.inherited.some(

@@ -5,7 +5,13 @@ import {
   getControllerName,
   listDomainControllers,
 } from '#domain/selectors';
-import { type ClusterTargets, pullPart, unplug, type WeaknessChange } from './weakness-targets.ts';
+import {
+  type ClusterTargets,
+  pullPart,
+  takeOffUps,
+  unplug,
+  type WeaknessChange,
+} from './weakness-targets.ts';
 
 export type Fields<Type extends Command['type']> = Partial<Omit<CommandOf<Type>, 'type'>>;
 
@@ -51,6 +57,7 @@ export const clusterChanges = {
     ];
   },
   singleFeed: ({ world, device }) => unplug(world, [`${device}/psu2`]),
+  upsLost: ({ world }) => takeOffUps(world),
   adapterDisconnected: (targets) => unplug(targets.world, [findNic(targets, false)?.port ?? '']),
   controllerDown: ({ world }) => [
     unplug(

@@ -1,5 +1,12 @@
 import type { Command, CommandOf, Device, PortId, World, WorldSetup } from '#domain';
-import { findCableAtPort, findDeviceByName, findDynamicQuorum, findPart, rows } from '#domain/selectors';
+import {
+  findCableAtPort,
+  findDeviceByName,
+  findDynamicQuorum,
+  findPart,
+  listClusterNodes,
+  rows,
+} from '#domain/selectors';
 import { toggle } from './cluster-changes.ts';
 import { unplug, type WeaknessChange } from './weakness-targets.ts';
 
@@ -79,6 +86,15 @@ const generators: { readonly [K in Setting['kind']]?: Generator<K> } = {
     const others = rows(world, 'device').filter(({ name }) => !devices.includes(name));
     const cord = others.flatMap((device) => listCords(world, device).slice(1))[0];
     return moveCable(world, cord, ({ name }) => name === source);
+  },
+  serviceAccount(world, { name, password }) {
+    const change = (to: string): readonly Command[] => [
+      { type: 'resetPassword', name, password: to, mustChangePassword: false },
+      ...listClusterNodes(world).map(
+        ({ name: node }): Command => ({ type: 'setServicePassword', node, password: to }),
+      ),
+    ];
+    return password === undefined ? [] : [['another password', [change(`${password}-2`), change(password)]]];
   },
   zonePerServer: changeZones,
   diskWitness(world) {

@@ -10,6 +10,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { hours } from '#kernel';
+import { toNewResource } from '#session';
 import { clusterChanges, type Fields, findNic, setGroup, toggle } from './cluster-changes.ts';
 import {
   type ExchangeTargets,
@@ -186,19 +187,7 @@ const exchangeChanges: Readonly<Record<Exclude<GeneralWeaknessId, keyof typeof c
     return [[{ ...fields, canBeOverwritten: true }], [{ ...fields, canBeOverwritten: false }]];
   },
   databaseShared: ({ evs, group }) => [
-    [
-      {
-        type: 'createResource',
-        resource: 'Data',
-        description: '',
-        resourceType: 'File Share',
-        group: group.name,
-        separateMonitor: false,
-        possibleOwners: [],
-        dependsOn: [],
-        parameters: { shareName: 'Data', sharePath: evs.dataDirectory },
-      },
-    ],
+    [toNewResource('Data', 'File Share', group.name, { shareName: 'Data', sharePath: evs.dataDirectory })],
     [{ type: 'deleteResource', resource: 'Data' }],
   ],
   staysOffline: (targets) => setGroup(targets, { persistentState: false }, { persistentState: true }),
@@ -261,6 +250,18 @@ const exchangeChanges: Readonly<Record<Exclude<GeneralWeaknessId, keyof typeof c
     ],
   ],
   quorumOnDataDisk: (targets) => setQuorum(targets, { resource: targets.disk?.name ?? '' }),
+  quorumInServerGroup({ group }) {
+    const resource = 'Majority Node Set';
+    return [
+      [
+        toNewResource(resource, resource, group.name),
+        { type: 'onlineResource', resource },
+        { type: 'setQuorum', resource },
+      ],
+    ];
+  },
+  monitorRemoved: ({ onServer }) =>
+    toggle({ type: 'setMonitoring', ...onServer, watchMta: false as boolean }, { watchMta: true }),
   quorumLogSmall: (targets) => setQuorum(targets, { maxLogSizeKb: 64 }),
   backupNotScheduled: ({ evs, onServer }) => [
     evs.backupSchedules.map(({ name }) => ({ type: 'deleteBackupSchedule', ...onServer, name })),

@@ -79,6 +79,21 @@ export function unplug(
   ];
 }
 
+/** Moves a LAN switch's only cord to a PDU. Moving it back would be another outage. */
+export function takeOffUps(world: World): WeaknessChange {
+  const devices = rows(world, 'device');
+  const isOnUps = (device: (typeof devices)[number]) =>
+    listPowerSourcesOf(world, device).some(({ deviceKind }) => deviceKind === 'ups');
+  const target = devices.find((device) => device.deviceKind === 'lanSwitch' && isOnUps(device));
+  const to = devices
+    .filter((device) => device.deviceKind === 'powerStrip' && !isOnUps(device))
+    .flatMap(({ ports }) => ports)
+    .find((id) => world.entities.port[id]?.portKind === 'outlet' && findCableAtPort(world, id) === undefined);
+  if (target === undefined || to === undefined) return [[]];
+  const from: PortId = `${target.name}/psu1`;
+  return [[...unplug(world, [from])[0], { type: 'connectCable', cableKind: 'power', from, to }]];
+}
+
 /** Removes a part, and puts it back. */
 export const pullPart = (part: string): readonly [readonly Command[], readonly Command[]] => [
   [{ type: 'removePart', part }],

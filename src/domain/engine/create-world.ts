@@ -140,6 +140,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
     objectives,
     constraints,
     unsafeActs: [],
+    beganUnder: simVersion,
     handover: openHandover(world, setup.allowedWeaknesses, setup.plan),
     ...(colleagues === undefined ? {} : { colleagues }),
     ...(delegations === undefined ? {} : { delegations }),

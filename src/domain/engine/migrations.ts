@@ -79,6 +79,12 @@ function migrateToVersion13(old: OldWorld): OldWorld {
 /** Version 14 adds only optional fields. */
 const migrateToVersion14: Migration = (old) => old;
 
+/**
+ * Version 15 adds only optional fields. A migrated run has no `beganUnder` and recorded none of the new
+ * safeguards, so the stricter checks do not apply to it.
+ */
+const migrateToVersion15: Migration = (old) => old;
+
 /** The rules version and migrations of this build. */
 export const currentRulesMigrationPlan: RulesMigrationPlan = {
   version: simVersion,
@@ -88,6 +94,7 @@ export const currentRulesMigrationPlan: RulesMigrationPlan = {
     11: migrateToVersion12,
     12: migrateToVersion13,
     13: migrateToVersion14,
+    14: migrateToVersion15,
   },
 };
 

@@ -42,6 +42,10 @@ export interface Goal {
   readonly closesBy: SimTime | null;
   readonly constraints: readonly Constraint[];
   readonly unsafeActs: readonly UnsafeAct[];
+  /** The constraints that the current state breaks, by their position in `constraints`. */
+  readonly brokenConstraints?: readonly number[];
+  /** The rules version under which the run began. Absent if that was version 14 or earlier. */
+  readonly beganUnder?: number;
   /** Present if the run began in an earlier release, whose medals depended on downtime and causes alone. */
   readonly usesEarlierScoring?: true;
   /** Absent if the run began under rules version 12 or earlier, so that the handover does not apply to it. */

@@ -63,7 +63,7 @@ import {
   missingUnless,
 } from './objectives/missing-part.ts';
 import type { Predicate, PredicateKind, PredicateOf } from './predicate.ts';
-import { listCurrentRiskReasons, toDisplayedRisks } from './risk.ts';
+import { listCurrentRiskReasons, toAnnouncedRisks } from './risk.ts';
 import { isDataAvailable, isServiceUp, listScoredServices, servesEveryone } from './services/services.ts';
 
 type Evaluator<K extends PredicateKind> = (world: World, predicate: PredicateOf<K>) => MissingParts;
@@ -332,7 +332,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     return gaps.length > 0
       ? gaps
       : listCurrentRiskReasons(world).flatMap((reason) =>
-          missing('risk', { reasons: toDisplayedRisks(world, [reason]).join() }),
+          missing('risk', { reasons: toAnnouncedRisks(world, [reason]).join() }),
         );
   }),
   failbackAllowed: listFailbackGaps,

@@ -1,7 +1,7 @@
 import { type QueuedEvent, seconds } from '#kernel';
 import type { Tx } from '../core/tx.ts';
 import type { RiskReason } from './ledger.ts';
-import { toDisplayedRisks } from './risk.ts';
+import { toAnnouncedRisks } from './risk.ts';
 
 /** Redundancy is announced once it has lasted longer than the cluster needs to detect a failure (W-6) [SIM]. */
 const CONFIRMATION_MS = seconds(10);
@@ -12,7 +12,7 @@ const isConfirmationPending = ({ world }: Tx): boolean =>
 
 /** Logs a risk, unless it is the same one and its end was too brief to be announced. */
 export function announceRisk(tx: Tx, risks: readonly RiskReason[]): void {
-  const reasons = toDisplayedRisks(tx.world, risks).join();
+  const reasons = toAnnouncedRisks(tx.world, risks).join();
   const last = isConfirmationPending(tx)
     ? tx.world.events.findLast((event) => event.type === 'risk.began')
     : undefined;

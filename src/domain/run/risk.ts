@@ -12,6 +12,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
 import { serverLoadParameters } from '../exchange/load-model.ts';
+import { withDevicesOn } from '../hardware/devices.ts';
 import { listSourcesWithoutHeadroom } from '../hardware/power/watts.ts';
 import { getRaidState, listRaidDisks } from '../repair/raid/raid-sets.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
@@ -164,4 +165,13 @@ export function toDisplayedRisks(world: World, reasons: readonly RiskReason[]): 
     if (reason !== 'node' || !lacksSpareFrontEnd(world)) return [reason];
     return lacksNode() ? ['node', 'frontEnd'] : ['frontEnd'];
   });
+}
+
+/** Like `toDisplayedRisks`, but a node that is off is not described as a missing storage path. */
+export function toAnnouncedRisks(world: World, reasons: readonly RiskReason[]): readonly string[] {
+  const displayed = toDisplayedRisks(world, reasons);
+  const devices = listClusterNodes(world).map(({ device }) => device);
+  if (!reasons.includes('path') || lacksRedundantPath(withDevicesOn(world, devices))) return displayed;
+  const others = displayed.filter((one) => one !== 'path');
+  return others.includes('node') ? others : ['nodeDown', ...others];
 }

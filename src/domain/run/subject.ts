@@ -8,7 +8,7 @@ import { healFault } from './commands/heal-fault.ts';
 import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
 import { deliverPart, orderPart } from './commands/order-part.ts';
 import { settleComplaints } from './complaints.ts';
-import { settleConduct } from './conduct/record-unsafe-acts.ts';
+import { settleConduct, settleForbiddenStates } from './conduct/record-unsafe-acts.ts';
 import { announceFault } from './faults/fault-warnings.ts';
 import { settleRemovedParts, toggleFlappingFault } from './faults/flapping.ts';
 import { settleInjectedFaults } from './faults/injected-faults.ts';
@@ -64,6 +64,7 @@ export const runSubject = {
     settleRemovedParts,
     settleComplaints,
     settleConduct,
+    settleForbiddenStates,
     settleLedger,
     settleInjectedFaults,
     settleHandover,

@@ -14,7 +14,7 @@ import {
 import { listInlets, plugInto, restoreCabling } from './cable-repairs.ts';
 import { backUp, deleteRecoveryGroup } from './data-repairs.ts';
 import { configure, listConnections } from './network-repairs.ts';
-import { getOwnerName, issue, type Procedure, whileOffline } from './procedure.ts';
+import { getOwnerName, issue, type Procedure, toNewResource, whileOffline } from './procedure.ts';
 import { enableAccount } from './security-repairs.ts';
 
 /** Returns one of the values that describe the deviation. */
@@ -42,14 +42,50 @@ const changeGroup: Repair = (world, read) => {
   return whileOffline(world, resource, { type: 'changeResourceGroup', resource, group: read('group') });
 };
 
-const changeLetter: Repair = (world, read) => {
-  const node = rows(world, 'node').find(({ id }) => isWindowsRunning(world, id))?.name ?? '';
-  return issue(world, {
-    type: 'changeDriveLetter',
-    node,
-    disk: Number(read('disk')),
-    letter: read('letter'),
-  });
+const toVolume = (world: World, read: Read) => ({
+  node: rows(world, 'node').find(({ id }) => isWindowsRunning(world, id))?.name ?? '',
+  disk: Number(read('disk')),
+  letter: read('letter'),
+});
+
+const changeLetter: Repair = (world, read) =>
+  issue(world, { type: 'changeDriveLetter', ...toVolume(world, read) });
+
+/** Only an empty disk can be reverted to a basic disk (L-31). */
+const revertDisk: Repair = (world, read) => {
+  const { letter, ...disk } = toVolume(world, read);
+  return issue(
+    world,
+    { type: 'deleteVolume', ...disk },
+    { type: 'convertDisk', ...disk, to: 'basic' },
+    { type: 'formatVolume', ...disk, letter, fileSystem: 'NTFS', label: 'Data' },
+  );
+};
+
+const addClusterDisk: Repair = (world, read) => {
+  const group = `Disk Group ${read('letter')}`;
+  return issue(
+    world,
+    { type: 'createGroup', group, description: '', preferredOwners: [] },
+    toNewResource(`Disk ${read('letter')}:`, 'Physical Disk', group, { disk: read('letter') }),
+    { type: 'onlineGroup', group },
+  );
+};
+
+/** Sets the planned password in Active Directory, and then on each node (O-24). */
+const restorePassword: Repair = (world, read) => {
+  const { handover, objectives } = world.goal;
+  const [password] = [handover, ...objectives]
+    .flatMap((one) => one?.plan ?? [])
+    .flatMap((setting) => (setting.kind === 'serviceAccount' ? (setting.password ?? []) : []));
+  if (password === undefined) return issue(world);
+  return issue(
+    world,
+    { type: 'resetPassword', name: read('account'), password, mustChangePassword: false },
+    ...listClusterNodes(world).map(
+      ({ name }): Command => ({ type: 'setServicePassword', node: name, password }),
+    ),
+  );
 };
 
 /** Moves the cord that shares a source with another one. */
@@ -104,6 +140,9 @@ const repairs: { readonly [Code in MissingPartCode]?: Repair } = {
   planAddress: setVirtualAddress,
   planGroup: changeGroup,
   planLetter: changeLetter,
+  planBasicDisk: revertDisk,
+  planClusterDisk: addClusterDisk,
+  planPassword: restorePassword,
   planOwners: setOwners,
   planOwner: (world, read) =>
     issue(world, {

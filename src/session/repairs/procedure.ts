@@ -1,6 +1,7 @@
-import { type Command, type ComputerNode, type World, YEAR_SERVICE_PACK } from '#domain';
+import { type Command, type CommandOf, type ComputerNode, type World, YEAR_SERVICE_PACK } from '#domain';
 import {
   findEvsByName,
+  findNameResource,
   findNodeByName,
   findResourceByName,
   hasExchangeServicePack,
@@ -29,6 +30,29 @@ export const getHostOfEvs = (world: World, evs: string): string =>
 
 export const getGroupOfResource = (world: World, resource: string): string =>
   world.entities.group[findResourceByName(world, resource)?.group ?? 'grp:']?.name ?? '';
+
+export const getClusterGroupName = (world: World): string =>
+  getGroupOfResource(world, findNameResource(world, world.cluster?.name ?? '')?.name ?? '');
+
+type NewResource = CommandOf<'createResource'>;
+
+/** Returns the command that creates a resource without dependencies, which every node can own. */
+export const toNewResource = (
+  resource: string,
+  resourceType: NewResource['resourceType'],
+  group: string,
+  parameters: NewResource['parameters'] = {},
+): NewResource => ({
+  type: 'createResource',
+  resource,
+  description: '',
+  resourceType,
+  group,
+  separateMonitor: false,
+  possibleOwners: [],
+  dependsOn: [],
+  parameters,
+});
 
 /** Applies a change that a resource accepts only while it is offline. Its group must be started afterward. */
 export const whileOffline = (world: World, resource: string, ...work: readonly Command[]): Procedure =>

@@ -101,6 +101,12 @@ export const securityRepairs = {
       resource,
       parameters: { requireKerberos: true },
     }),
+  monitorRemoved: send((world, server) => ({
+    type: 'setMonitoring',
+    node: getHostOfEvs(world, server),
+    server,
+    watchMta: true,
+  })),
   sslOff: send((world, server) => ({
     type: 'setProtocolProperties',
     node: getHostOfEvs(world, server),

@@ -23,16 +23,18 @@ import {
   listDeviceParts,
   listRaidDisks,
   quorumResource,
+  resourceState,
   rows,
   WITNESS_SHARE_NAME,
 } from '#domain/selectors';
 import { minutes } from '#kernel';
-import { listInlets, reconnect, restoreCabling, returnMovedCords } from './cable-repairs.ts';
+import { listInlets, plugInto, reconnect, restoreCabling, returnMovedCords } from './cable-repairs.ts';
 import { dataRepairs } from './data-repairs.ts';
 import { repairDeviation } from './deviation-repairs.ts';
 import { networkRepairs } from './network-repairs.ts';
 import { restorePart } from './part-repairs.ts';
 import {
+  getClusterGroupName,
   getGroupOfResource,
   issue,
   type Procedure,
@@ -153,6 +155,28 @@ const restoreWitness = send((world, _, start) => {
   return { type: 'setWitness', witness: remote };
 });
 
+const returnToUps: Repair = (world, device) => {
+  const upss = rows(world, 'device').flatMap(({ deviceKind, name }) => (deviceKind === 'ups' ? name : []));
+  const from = listInlets(world, device).at(-1);
+  return from === undefined ? issue(world) : plugInto(world, from, upss);
+};
+
+/** The quorum resource cannot change groups, so a disk holds the quorum in the meantime (G-10). */
+const moveQuorumResource: Repair = (world, resource) => {
+  const disk = rows(world, 'resource').find(
+    ({ id, parameters }) => parameters.disk && resourceState(world, id) === 'Online',
+  );
+  if (disk === undefined) return issue(world);
+  return issue(
+    world,
+    { type: 'setQuorum', resource: disk.name },
+    { type: 'offlineResource', resource },
+    { type: 'changeResourceGroup', resource, group: getClusterGroupName(world) },
+    { type: 'onlineResource', resource },
+    { type: 'setQuorum', resource },
+  );
+};
+
 const { sameSubnetThreshold, ...defaultQuarantine } = defaultMembershipSettings;
 
 const repairs: Readonly<Record<Exclude<WeaknessId, 'planDeviation'>, Repair>> = {
@@ -198,6 +222,7 @@ const repairs: Readonly<Record<Exclude<WeaknessId, 'planDeviation'>, Repair>> = 
   singleFeed: rewire('singleFeed'),
   singlePath: restorePaths,
   powerFeedLost: (world, device, start) => restoreCabling(world, start, listInlets(world, device)),
+  upsLost: returnToUps,
   noPowerHeadroom: returnMovedCords,
   partOutOfService: restorePart,
   raidDegraded: replaceDrives,
@@ -237,6 +262,7 @@ const repairs: Readonly<Record<Exclude<WeaknessId, 'planDeviation'>, Repair>> = 
     );
     return { type: 'setQuorum', resource: (quorumResource(start) ?? spare)?.name ?? '' };
   }),
+  quorumInServerGroup: moveQuorumResource,
   quorumLogSmall: send((world) => ({
     type: 'setQuorum',
     resource: quorumResource(world)?.name ?? '',

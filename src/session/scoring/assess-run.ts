@@ -80,9 +80,9 @@ export function assessRun(session: Session): Assessment {
     ({ seq }) => findLogEntry(session, seq)?.at ?? 0,
   );
   const usersDown = countUsersDown(world);
-  // A command that was unsafe is reported once, as an unsafe act.
+  // A command that was unsafe is reported once, as an unsafe act. An outage does not describe what it left behind.
   const weaknesses = listHandoverWeaknesses(session).filter(
-    ({ seq }) => !unsafeActs.some((act) => act.seq === seq),
+    ({ seq }) => !unsafeActs.some((act) => act.seq === seq && act.constraint?.kind !== 'noInterruption'),
   );
   return {
     usersDown: usersDown > (reference?.usersDown ?? 0) ? usersDown : 0,

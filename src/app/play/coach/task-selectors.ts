@@ -283,6 +283,8 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
   addToGroup: selectMemberTask,
   removeFromGroup: selectMemberTask,
   setUserProperties: ({ name }, world) => ['setUserProperties', { listed: getListedName(world, name) }],
+  resetPassword: ({ name }, world) => ['resetPassword', { listed: getListedName(world, name) }],
+  setMonitoring: ({ watchMta }) => [watchMta ? 'monitorMta' : 'setMonitoring'],
   setUserRight: ({ right }) => ['setUserRight', { right: t(`values:userRight.${right}`) }],
   setPolicyUserRight: ({ policy, right }) => [
     'setPolicyUserRight',
@@ -316,7 +318,7 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
 const assumedValues: { readonly [T in CommandType]?: Partial<CommandOf<T>> } = {
   setTermination: { terminated: false },
   convertDisk: { to: 'basic' },
-  setMonitoring: { watchMta: false },
+  resetPassword: { mustChangePassword: false },
   setNodeWeight: { weight: 1 },
   setUserRight: { granted: true },
   setPolicyUserRight: { granted: true },

@@ -1,4 +1,10 @@
-import { editYaml, recordSetupSteps, setupToLevelFile, stepToLevelFile } from '#authoring';
+import {
+  derivePlannedSettings,
+  editYaml,
+  recordSetupSteps,
+  setupToLevelFile,
+  stepToLevelFile,
+} from '#authoring';
 import { findAffectedObjectName, type InitialMailboxLayout, type World, type WorldSetup } from '#domain';
 import {
   causeKindsByFault,
@@ -44,6 +50,8 @@ export function createLabFiles(
 ): LevelFileContents {
   const { session, causes } = analysis;
   const objectives = listObjectives(analysis);
+  const { world } = session.frame();
+  const plan = derivePlannedSettings(sandboxText.plan, world);
   const level = {
     id,
     chapter: 'cases',
@@ -54,6 +62,7 @@ export function createLabFiles(
     monitoring: 'alarms',
     tools: session.level.tools,
     ...setupToLevelFile(getSetupAtStart(session)),
+    ...(plan.length > 0 && { plan }),
     objectives: objectives.map(({ text: _, ...objective }) => objective),
     // Otherwise, reporting every possible fault to the technician could earn gold.
     constraints: [{ kind: 'noNeedlessCalls' }],
@@ -65,7 +74,6 @@ export function createLabFiles(
     }),
     past: recordHistory(analysis),
   };
-  const { world } = session.frame();
   // The title of a challenge's design names the challenge, which means nothing to the lab's trainees.
   const isFromChallenge = findSandboxId(session.level.id) === CHALLENGE_DESIGN;
   const title = isFromChallenge

@@ -14,6 +14,7 @@ import { listFaultsBehindReport } from '../commands/call-technician.ts';
 import { isFixConditionMet } from '../incident/fix-conditions.ts';
 import { listServices } from '../services/services.ts';
 import { type HardwareConstraintKind, isHardwareConstraintKind } from './hardware-constraints.ts';
+import { isBeforeClusterCreation } from './state-constraints.ts';
 import type { Constraint } from './unsafe-act.ts';
 
 type Check<K extends Constraint['kind']> = (
@@ -109,14 +110,13 @@ const checks: { readonly [K in Exclude<Constraint['kind'], HardwareConstraintKin
       ? isPortOf(data.from, node) || isPortOf(data.to, node)
       : (type === 'computer.died' || type === 'computer.shutDown') && sameName(data.node, node),
   offUntilCluster: ({ type, data }, world, { node }) =>
-    type === 'device.poweredOn' &&
-    sameName(data.device, node) &&
-    world.cluster === null &&
-    rows(world, 'job').every(({ jobKind, state }) => jobKind !== 'createCluster' || state !== 'running'),
+    type === 'device.poweredOn' && sameName(data.device, node) && isBeforeClusterCreation(world),
   exclusiveDisks: ({ type, subject }, world) =>
     type === 'volume.corrupted' || (type === 'volume.formatted' && isUnguarded(world, subject as DiskId)),
   drainFirst: isUndrainedShutdown,
   rollingUpdate: isUnplannedUpdate,
+  // Only the state can break it. See `state-constraints.ts`.
+  witnessFirst: () => false,
   validateFirst: isUnvalidatedCreation,
   repairFirst: isEarlyRelease,
   keepCabling: ({ type, subject }, world) =>

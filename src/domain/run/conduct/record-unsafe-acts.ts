@@ -1,5 +1,6 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
 import type { JobId } from '../../core/ids.ts';
+import { beganBeforeVersion15 } from '../../core/rules-version.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -8,6 +9,7 @@ import type { Job, JobKind } from '../../windows/world.ts';
 import { chargeDiscardedProgress } from '../settle-ledger.ts';
 import { findBrokenConstraint } from './constraints.ts';
 import { findBrokenHardwareConstraint } from './hardware-constraints.ts';
+import { listBrokenConstraints } from './state-constraints.ts';
 import { isTraineeCause, type RuleViolation, type UnsafeAct } from './unsafe-act.ts';
 
 const setupJobs: readonly JobKind[] = [
@@ -72,6 +74,18 @@ export function settleConduct(tx: Tx): void {
     const constraint = findBrokenConstraint(tx.world, event);
     if (constraint !== undefined) recordUnsafeAct(tx, { rule: 'constraint', subject: '', constraint });
   }
+}
+
+/** Tracks the forbidden states. Whatever brings one about is responsible, which can also be a fault. */
+export function settleForbiddenStates(tx: Tx): void {
+  const { goal } = tx.world;
+  if (goal.constraints.length === 0 || beganBeforeVersion15(tx.world)) return;
+  const { constraints, brokenConstraints: before = [] } = goal;
+  const broken = listBrokenConstraints(tx.world);
+  if (broken.join() === before.join()) return;
+  tx.setGoal({ ...goal, brokenConstraints: broken });
+  const constraint = constraints.find((_, index) => broken.includes(index) && !before.includes(index));
+  if (constraint !== undefined) recordUnsafeAct(tx, { rule: 'constraint', subject: '', constraint });
 }
 
 /** Two rules depend on what the trainee did afterward. */

@@ -44,6 +44,7 @@ export type Constraint =
   | { readonly kind: 'keepCabling' }
   | { readonly kind: 'drainFirst' }
   | { readonly kind: 'rollingUpdate' }
+  | { readonly kind: 'witnessFirst' }
   | { readonly kind: 'validateFirst' }
   | { readonly kind: 'repairFirst' }
   | { readonly kind: 'keepHealthyParts' }

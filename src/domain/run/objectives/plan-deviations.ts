@@ -17,6 +17,7 @@ import {
 import { msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { World } from '../../core/world.ts';
 import { driveLetterOfPath, storesOf } from '../../exchange/stores.ts';
+import { findDiskResource } from '../../windows/storage.ts';
 import { diskLetterOrMountPath, isLetterTakenLocally } from '../../windows/volumes.ts';
 import { listCablingGaps, listPasswordGaps } from '../node-preparation.ts';
 import { type MissingParts, missing, missingUnless } from './missing-part.ts';
@@ -51,6 +52,16 @@ const checkServiceAccount: PlanCheck<'serviceAccount'> = (world, { name, passwor
   ];
 };
 
+const checkVolume: PlanCheck<'volume'> = (world, { disk, letter, clustered }) => {
+  const row = rows(world, 'disk').find(({ number }) => number === disk);
+  const params = { disk, letter };
+  if (clustered && row?.dynamic) return missing('planBasicDisk', params); // L-31
+  if (row?.volume?.fileSystem !== 'NTFS') return missing('planVolume', { disk });
+  if (row.volume.letter !== letter) return missing('planLetter', params);
+  const isManaged = world.cluster === null || findDiskResource(world, row.id) !== undefined;
+  return missingUnless(!clustered || isManaged, 'planClusterDisk', params);
+};
+
 const checkNetworkName: PlanCheck<'networkName'> = (
   world,
   { name, address, mask, spareAddress = address },
@@ -59,11 +70,12 @@ const checkNetworkName: PlanCheck<'networkName'> = (
     sameName(parameters.networkName ?? '', name),
   );
   if (resource === undefined) return missing('planNetworkName', { name });
-  const hasAddress = resource.dependsOn.some((id) => {
-    const parameters = world.entities.resource[id]?.parameters;
-    return parameters?.mask === mask && [address, spareAddress].includes(parameters.address ?? '');
-  });
-  return missingUnless(hasAddress, 'planAddress', { name, address, mask });
+  const actual = resource.dependsOn.flatMap((id) => world.entities.resource[id]?.parameters ?? []);
+  const hasAddress = actual.some(
+    (one) => one.mask === (mask ?? one.mask) && [address, spareAddress].includes(one.address ?? ''),
+  );
+  const wanted = mask ?? actual.find((one) => one.mask !== undefined)?.mask ?? '';
+  return missingUnless(hasAddress, 'planAddress', { name, address, mask: wanted });
 };
 
 const checkQuorum: PlanCheck<'quorum'> = (world, { resource }) => {
@@ -119,8 +131,9 @@ const isBalanced = ({ rules }: NlbCluster, port: number): boolean =>
       from === port && to === port && protocol !== 'udp' && filtering === 'multiple' && affinity === 'single',
   );
 
-const checkNlbCluster: PlanCheck<'nlbCluster'> = (world, { name, address, mask, mode, ports, hosts }) => {
+const checkNlbCluster: PlanCheck<'nlbCluster'> = (world, planned) => {
   const { nlb } = world;
+  const { name, address, mask, mode = nlb?.mode, ports = [], hosts = [] } = planned;
   if (nlb === undefined) return missing('planNlbCluster', { name });
   return [
     ...missingUnless(sameName(nlb.name, name), 'planNlbName', { name }),
@@ -194,11 +207,9 @@ const checks: { readonly [K in Kind]: PlanCheck<K> } = {
     rows(world, 'node').flatMap(({ id, name: node }) =>
       missingUnless(!isLetterTakenLocally(world, id, letter), 'planLocalLetter', { node, letter }),
     ),
-  volume: (world, { disk, letter }) => {
-    const volume = rows(world, 'disk').find(({ number }) => number === disk)?.volume;
-    if (volume?.fileSystem !== 'NTFS') return missing('planVolume', { disk });
-    return missingUnless(volume.letter === letter, 'planLetter', { disk, letter });
-  },
+  volume: checkVolume,
+  groupDeleted: (world, { group }) =>
+    missingUnless(findGroupByName(world, group) === undefined, 'planGroupRemains', { group }),
   networkName: checkNetworkName,
   quorum: checkQuorum,
   resource: checkResource,

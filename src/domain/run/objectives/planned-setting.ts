@@ -18,13 +18,20 @@ export type PlannedSetting =
   | { readonly kind: 'powerFeeds'; readonly node: string }
   /** No local drive has this drive letter, which belongs to a shared disk (H-36). */
   | { readonly kind: 'reservedLetter'; readonly letter: string }
-  | { readonly kind: 'volume'; readonly disk: number; readonly letter: string }
-  /** A Network Name resource and the IP Address resource that it depends on. */
+  /** With `clustered`, the disk must be a basic disk, and a cluster resource once the cluster exists. */
+  | {
+      readonly kind: 'volume';
+      readonly disk: number;
+      readonly letter: string;
+      readonly clustered?: boolean | undefined;
+    }
+  | { readonly kind: 'groupDeleted'; readonly group: string }
+  /** A Network Name resource and the IP Address resource that it depends on. Without `mask`, any will do. */
   | {
       readonly kind: 'networkName';
       readonly name: string;
       readonly address: string;
-      readonly mask: string;
+      readonly mask?: string | undefined;
       readonly spareAddress?: string | undefined;
     }
   /** `resource` is a drive letter or the type of a quorum resource that needs no shared disk. */
@@ -48,9 +55,9 @@ export type PlannedSetting =
       readonly name: string;
       readonly address: string;
       readonly mask: string;
-      readonly mode: NlbMode;
-      readonly ports: readonly number[];
-      readonly hosts: readonly string[];
+      readonly mode?: NlbMode | undefined;
+      readonly ports?: readonly number[] | undefined;
+      readonly hosts?: readonly string[] | undefined;
     }
   | { readonly kind: 'maintenanceJob'; readonly every: RepeatInterval; readonly startsAt: string }
   /** Each cable at one of `from` leads to one of `to`. A name is a device, an array controller or a port. */

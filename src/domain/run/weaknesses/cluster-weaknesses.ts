@@ -7,6 +7,7 @@ import { pollIntervalsOf } from '../../cluster/resources/health.ts';
 import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { getWatchdogDelayMs } from '../../cluster/stored-properties.ts';
 import type { Cluster, Resource } from '../../cluster/world.ts';
+import { beganBeforeVersion15 } from '../../core/rules-version.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { findEvsInGroup, findSystemAttendant } from '../../exchange/exchange-resources.ts';
@@ -122,15 +123,20 @@ export const recoveryModeWeakness: WeaknessSpec = {
     clusterNameIf(world, ({ startMode }) => startMode !== 'normal' && startMode !== 'resetQuorumLog'),
 };
 
-/** The quorum is in an EVS's group, so the cluster and Exchange fail together. */
-export const quorumOnDataDiskWeakness: WeaknessSpec = {
+/** Defines a weakness of a quorum in an EVS's group, where the cluster and Exchange fail together. */
+const defineSharedQuorum = (isDiskless: boolean): WeaknessSpec => ({
   standing(world) {
     const quorum = quorumResource(world);
-    return quorum !== undefined && rows(world, 'evs').some(({ group }) => group === quorum.group)
+    if (quorum === undefined || !rows(world, 'evs').some(({ group }) => group === quorum.group)) return [];
+    // An earlier run has recorded both as one kind.
+    return (quorum.parameters.disk === undefined && !beganBeforeVersion15(world)) === isDiskless
       ? [quorum.name]
       : [];
   },
-};
+});
+
+export const quorumOnDataDiskWeakness = defineSharedQuorum(false);
+export const quorumInServerGroupWeakness = defineSharedQuorum(true);
 
 export const quorumLogSmallWeakness: WeaknessSpec = {
   generation: '2003',

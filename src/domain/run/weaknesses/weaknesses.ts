@@ -7,6 +7,7 @@ import {
   dependencyMissingWeakness,
   failoversUnlimitedWeakness,
   hangDetectionOffWeakness,
+  quorumInServerGroupWeakness,
   quorumLogSmallWeakness,
   quorumOnDataDiskWeakness,
   recoveryModeWeakness,
@@ -59,6 +60,7 @@ import {
   raidDegradedWeakness,
 } from './part-weaknesses.ts';
 import { planDeviationWeakness } from './plan-weaknesses.ts';
+import { monitorRemovedWeakness, upsLostWeakness } from './protection-weaknesses.ts';
 import {
   databaseSharedWeakness,
   excessPrivilegeWeakness,
@@ -123,6 +125,7 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   noCertificate: noCertificateWeakness,
   adapterDisconnected: adapterDisconnectedWeakness,
   powerFeedLost: powerFeedLostWeakness,
+  upsLost: upsLostWeakness,
   partOutOfService: partOutOfServiceWeakness,
   raidDegraded: raidDegradedWeakness,
   noPowerHeadroom: noPowerHeadroomWeakness,
@@ -149,6 +152,7 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   daytimeFailback: daytimeFailbackWeakness,
   recoveryMode: recoveryModeWeakness,
   quorumOnDataDisk: quorumOnDataDiskWeakness,
+  quorumInServerGroup: quorumInServerGroupWeakness,
   quorumLogSmall: quorumLogSmallWeakness,
   witnessMissing: witnessMissingWeakness,
   witnessFailed: witnessFailedWeakness,
@@ -163,6 +167,7 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   recoveryGroupLeft: recoveryGroupLeftWeakness,
   overwriteAllowed: overwriteAllowedWeakness,
   publicStoreDismounted: publicStoreDismountedWeakness,
+  monitorRemoved: monitorRemovedWeakness,
   excessPrivilege: excessPrivilegeWeakness,
   databaseShared: databaseSharedWeakness,
   serviceAccountAtRisk: serviceAccountAtRiskWeakness,

@@ -3,6 +3,7 @@ import type { Command, CommandOf, World } from '#domain';
 import { listCurrentRiskReasons } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
+import { toAnnouncedRisks } from '../../../../src/domain/run/risk.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';
 
@@ -82,6 +83,18 @@ describe('risk tracking', () => {
     run.do({ type: 'connectCable', cableKind: 'crossover', from: 'NODE1/nic2', to: 'NODE2/nic2' });
     expect(risks(run.world)).toEqual([]);
     expect(run.world.ledger.riskMs - before).toBe(minutes(5));
+  });
+
+  test('announces a node that is off as such, and not as a missing storage path', () => {
+    const run = redundant();
+    run.do({ type: 'holdPowerButton', device: 'NODE2' });
+    run.wait(minutes(2));
+    expect(risks(run.world)).toContain('path');
+    const announced = run.world.events.findLast((event) => event.type === 'risk.began');
+    expect(announced?.data.reasons).toMatch(/^node(?!.*path)/);
+    expect(toAnnouncedRisks(run.world, ['path'])).toEqual(['nodeDown']);
+    run.do({ type: 'disconnectCable', port: 'NODE2/hba2' });
+    expect(toAnnouncedRisks(run.world, ['path'])).toEqual(['path']);
   });
 
   test('pauses during an outage without reporting that redundancy is restored', () => {
