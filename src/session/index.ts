@@ -104,7 +104,7 @@ export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { findSaving, getRetryTime, type Saving } from './findings/finding-replay.ts';
 export type { Finding } from './findings/finding-types.ts';
 export { listFindings, reviewActions } from './findings/list-findings.ts';
-export { type Fix, listFixes } from './findings/list-fixes.ts';
+export { type Fix, getWorldAt, listFixes } from './findings/list-fixes.ts';
 export { locateCause, locateFinding, locateProblem, type Place } from './findings/locate-finding.ts';
 export { listAvoidableOutages } from './findings/lost-time.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';

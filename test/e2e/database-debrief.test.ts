@@ -39,7 +39,9 @@ it('blames lost mail on the repair of a bad page, and the outage on the dismount
   const card = page.getByRole('region', { name: 'Findings' });
   await card.getByRole('progressbar').waitFor({ state: 'detached' });
   expect(await card.getByRole('listitem').allTextContents()).toEqual([
-    expect.stringContaining('eseutil /p'),
+    expect.stringContaining('You did not fix this cause: Database corruption'),
+    expect.stringContaining('You did not fix this cause: Loose, faulty or misconnected cable'),
+    expect.stringContaining('The repair with eseutil /p discarded'),
     expect.stringContaining('Dismount a store'),
   ]);
   expect(await card.textContent()).toContain('at the end counts as lost');

@@ -1,4 +1,5 @@
 // Tells how to replay a finding: what a replay without it saved, and where to resume the run for practice.
+import type { Weakness } from '#domain';
 import type { ExistingWeakness, TimedCommand } from '../counterfactual/counterfactual-types.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
@@ -12,17 +13,26 @@ export interface Saving {
   readonly without: number;
   /** The later actions that the replay also omitted. */
   readonly together: readonly TimedCommand[];
-  /** The weaknesses that the replay fixed. */
+  /** The weaknesses that the replay fixed, the finding's own first. */
   readonly fixes: readonly ExistingWeakness[];
 }
 
 /** Returns null if no replay shows that the finding cost downtime. */
 export function findSaving(finding: Finding, { mistakes, spared }: Replays): Saving | null {
-  if (finding.kind === 'exposure') {
-    const { weakness, subject } = finding.weakness;
-    const one =
-      spared.find((each) => each.weakness === weakness && each.subject === subject) ?? spared.at(-1);
-    return one ? { ...one, together: [], fixes: one.weakness === 'all' ? one.parts : [one] } : null;
+  const subject =
+    finding.kind === 'openProblem' ? finding.problem : 'weakness' in finding && finding.weakness;
+  if (finding.action === null && subject && 'weakness' in subject) {
+    const isSame = (one: Weakness) => one.weakness === subject.weakness && one.subject === subject.subject;
+    // The single fixes come first, and some help only together.
+    const savings = spared.map((one) => ({
+      ...one,
+      together: [],
+      fixes: one.weakness === 'all' ? one.parts : [one],
+    }));
+    const saving = savings.find(({ fixes }) => fixes.some(isSame));
+    return saving
+      ? { ...saving, fixes: saving.fixes.toSorted((a, b) => Number(isSame(b)) - Number(isSame(a))) }
+      : null;
   }
   const mistake = mistakes.find(
     ({ at, command }) => at === finding.at && command.type === finding.action?.type,

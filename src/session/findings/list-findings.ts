@@ -72,10 +72,14 @@ export function listFindings(session: Session, replays: Replays | null): readonl
   const unmet = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null);
   const losses = unmet?.predicate.kind === 'mailRecovered' ? conduct.filter(({ action }) => action) : [];
   if (replays === null) return removeRepeats([...losses, ...causes]);
-  // An action that closed the way out and was unsafe too is reported as unsafe.
-  const obstacles = listObstacles(session, replays.wayOut).map(
-    (one) => conduct.find(({ action }) => action !== null && action === one.action) ?? one,
-  );
+  // An action that led to a dead end and also lost mail, or was unsafe, is reported as that.
+  const explain = (one: Finding) =>
+    conduct.find(({ at, action }) => action !== null && at === one.at && action.type === one.action?.type) ??
+    one;
+  // An unfixed cause already says why the objectives are not met.
+  const obstacles = listObstacles(session, replays.wayOut)
+    .filter(({ kind }) => causes.length === 0 || kind === 'deadEnd')
+    .map(explain);
   const reasons = [...losses, ...causes, ...obstacles.filter((one) => !namesOnlyConsequence(one))];
   const others = [...conduct, ...leftBehind];
   const lostTime = listLostTime(session, report, replays);

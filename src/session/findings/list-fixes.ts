@@ -18,6 +18,12 @@ export type Fix = { readonly at: number } & (
   | { readonly kind: 'problem'; readonly problem: Problem }
 );
 
+/** Like `worldAt`, but an earlier time than the start gives the world without the commands given at the start. */
+export function getWorldAt(session: Session, at: number): World {
+  const start = getWorldAtLogStart(session);
+  return at < start.now ? start : session.worldAt(ms(at));
+}
+
 function listFixedCauses(world: World): readonly Fix[] {
   const open = listUnfixedCauses(world);
   return (world.goal.incident?.causes ?? [])
@@ -35,9 +41,9 @@ function listHandledFaults(session: Session): readonly Fix[] {
     if (struck.type !== 'fault.struck') return [];
     const { fault, hit } = struck.data;
     const healed = events.findLast((one) => one.type === 'fault.healed' && one.data.fault === fault);
-    const at = Math.max(0, struck.at);
+    const { at } = struck;
     if (healed === undefined || !actions.some((one) => at <= one.at && one.at <= healed.at)) return [];
-    return listFaultProblems(session.worldAt(ms(at)))
+    return listFaultProblems(getWorldAt(session, at))
       .filter((problem) => problem.kind === 'fault' && problem.hit === hit)
       .map((problem): Fix => ({ kind: 'problem', problem, at }));
   });
@@ -62,7 +68,7 @@ function listRemovedWeaknesses(session: Session): readonly Fix[] {
   return [...fixable, ...others]
     .map(toWeaknessProblem)
     .filter((problem) => worlds.some((world) => !isProblemPresent(world, problem)))
-    .map((problem) => ({ kind: 'problem', problem, at: start.now }));
+    .map((problem) => ({ kind: 'problem', problem, at: start.now - 1 }));
 }
 
 /** Lists what the trainee found and fixed, in order (F3): a case's causes, or else a lab's weaknesses and faults. */

@@ -96,10 +96,9 @@ function FindingItem(props: Props & { readonly finding: Finding; readonly saving
   const { t } = useTranslation('debrief');
   const services = useServices();
   const { run, finding, saving } = props;
-  const { at } = finding;
   const fixes = saving?.fixes ?? [];
-  const [fix] =
-    finding.kind === 'exposure' ? fixes.filter((one) => one.weakness === finding.weakness.weakness) : [];
+  const [fix] = fixes;
+  const at = finding.at ?? (fix === undefined ? null : Math.max(0, fix.outage - 1));
   return (
     <li>
       <p>

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { describeWeakness, nameProblem } from '#content';
 import type { World } from '#domain';
 import { translate } from '#i18n';
-import { ms } from '#kernel';
 import {
   type Fix,
   getRetryTime,
+  getWorldAt,
   listFindings,
   locateCause,
   locateFinding,
@@ -32,7 +32,7 @@ function MomentFigure(props: {
 }) {
   const { session, at } = props;
   const load = async () =>
-    at === null || (await prepareHistory(session)) !== null ? session.frame().world : session.worldAt(ms(at));
+    at === null || (await prepareHistory(session)) !== null ? session.frame().world : getWorldAt(session, at);
   const world = useResolvedValue(load, String(at));
   const place = world && props.locate(world);
   return world && place && <PlaceFigure session={session} world={world} place={place} />;
