@@ -154,7 +154,7 @@ it('says what an objective lacks: immediately in a guided lab, and elsewhere on 
   await page.goto(page.url().replace(/#.*/, '#/course'));
   await importRun(page, createSession({ level: getBuiltInLevel('03-one-road-too-few'), seed: 1 }));
   await chooseFrom(page, 'help', /^Show what is missing/);
-  await parts.getByText('The cluster is at risk: no redundant network.').waitFor();
+  await parts.getByText('The “Public” network carries no heartbeats').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 
@@ -176,7 +176,7 @@ it('leads the coach and the keyboard to the weaknesses in the wrap-up of a guide
   session.advanceTo(minutes(10));
   const page = await sharedGamePage('#/course');
   await importRun(page, session);
-  await page.locator('.coach').getByText('Set a failover threshold above 0').waitFor();
+  await page.locator('.coach').getByText('Correct the failover policy of Cluster Group').waitFor();
   await page.getByText('Show fixes').press('Enter');
   expect(await page.locator('.wrap-up li:visible').count()).toBe(1);
   expect(await axeViolations(page)).toEqual([]);
@@ -201,7 +201,7 @@ it('does not let the coach wait for a recovery from an injected fault that needs
   session.advanceTo(minutes(20));
   const page = await sharedGamePage('#/course');
   await importRun(page, session);
-  const coach = page.locator('.coach').filter({ hasText: 'The cluster cannot recover automatically.' });
+  const coach = page.locator('.coach').filter({ hasText: 'The shared disk S has failed' });
   expect(await coach.textContent()).not.toContain('Follow the recovery');
 });
 
