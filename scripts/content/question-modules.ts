@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { levelsRoot, listBuiltInLevelIds, readLevelListing } from '../../src/courseware/load-level.ts';
+import { readParallelForms } from '../../src/courseware/questions/parallel-forms.ts';
 import { readFactCitations } from '../../src/courseware/questions/read-fact-citations.ts';
 import { readCompiledQuestions } from '../../src/courseware/questions/read-question-bank.ts';
 import { exportJson, type Modules } from './modules.ts';
@@ -16,6 +17,7 @@ export function compileQuestionModules(): Modules {
   return {
     'virtual:items': exportJson('stock', bank) + exportJson('objectivesByLevel', readObjectivesByLevel()),
     'virtual:retired-items': exportJson('retired', retired),
+    'virtual:parallel-forms': exportJson('forms', readParallelForms()),
     'virtual:rooms': exportJson('rooms', simulations),
     'virtual:facts': exportJson('facts', readFactCitations()),
   };

@@ -102,6 +102,11 @@ declare module 'virtual:retired-items' {
   export const retired: readonly import('#exam').ExamQuestion[];
 }
 
+/** Generated from the files in `items/parallel-forms/`. */
+declare module 'virtual:parallel-forms' {
+  export const forms: import('#exam').ParallelForms;
+}
+
 /** The sourced facts, by fact ID. */
 declare module 'virtual:facts' {
   export const facts: Readonly<Record<string, import('#exam').FactCitation>>;

@@ -135,6 +135,13 @@ export const plannedActivitySchemas = {
     questions: upTo(MAX_QUIZ_QUESTIONS).check(
       z.describe('The number of questions to draw. To ask all of them, specify the size of the pool.'),
     ),
+    assessment: z
+      .optional(z.enum(['pretest', 'posttest']))
+      .check(
+        z.describe(
+          'Makes the quiz the pretest or posttest of the core course. It is ungraded and asks a whole parallel form instead of drawing from a pool.',
+        ),
+      ),
     ...quizFields,
     ...scheduleFields,
     ...weightField,

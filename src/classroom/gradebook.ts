@@ -27,6 +27,8 @@ export const courseActivitySchema = readonlyObject({
   isChallenge: z.exactOptional(z.literal(true)),
   /** Present if the activity is a year in production. */
   year: z.exactOptional(unchecked<Pick<YearSettings, 'design'>>()),
+  /** Present if the activity is a quiz that serves as the pretest or posttest. */
+  assessment: z.exactOptional(z.enum(['pretest', 'posttest'])),
   state: z.enum(activityStates),
   grading: outline<GradingPolicy & { readonly rule: GradingRule }>({ rule: z.enum(gradingRules) }),
   settings: outline<ActivitySettings>({}),

@@ -1,5 +1,6 @@
 import {
   readCustomExamContent,
+  readParallelForms,
   readQuestionBank,
   renderBankExhibits,
   rereadOnContentChange,
@@ -34,6 +35,7 @@ export function createExamSource(
   };
   return {
     withExhibits,
+    getParallelForms: readParallelForms,
     exams: () => [...(custom()?.exams ?? []), ...readQuestionBank().exams],
     getQuestionBank: (examId) =>
       withExhibits(selectBankForExam(examId, readQuestionBank(), custom()), examId),

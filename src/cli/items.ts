@@ -4,22 +4,26 @@ import {
   checkQuestion,
   formatObjectiveCoverageTable,
   formatStatistics,
+  getFormFile,
   type LocatedQuestion,
   levelsRoot,
   listBuiltInLabs,
   listBuiltInLevelIds,
   listBuiltInQuestionFiles,
   listCustomQuestionFiles,
+  listModuleObjectives,
   listNonConflictingCustomLevelFolders,
   listRetiredQuestionFiles,
   loadLevel,
   measureBlindScores,
   measureExams,
+  measureParallelForm,
   measureShares,
   missesTarget,
   type QuestionFindings,
   type QuestionOrigin,
   readBuiltInExams,
+  readBuiltInQuestions,
   readCustomExamContent,
   readCustomObjectives,
   readExamObjectives,
@@ -27,7 +31,7 @@ import {
   selectRetiredQuestionsFor,
   toExamQuestion,
 } from '#courseware';
-import { type ExamObjective, isSimulatedQuestion, type QuestionBank } from '#exam';
+import { type ExamObjective, formNames, isSimulatedQuestion, type QuestionBank } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
@@ -39,7 +43,7 @@ export interface ValidateQuestionsOptions {
   readonly keysOnly?: boolean;
 }
 
-type SelectedQuestion = LocatedQuestion & { readonly origin: QuestionOrigin };
+type SelectedQuestion = LocatedQuestion & { readonly origin: QuestionOrigin; readonly path: string };
 type ReadResult<T> = Result<T, readonly LevelError[]>;
 
 interface Banks {
@@ -87,10 +91,12 @@ export function runValidateQuestionsCommand(
   const explanation = options.explain === true ? collect('explanation') : [];
   for (const line of [...explanation, ...keyErrors, ...qualityErrors, ...collect('warnings')])
     output.line(line);
-  const missed = banks.value === null ? 0 : reportBank(banks.value, questions, data, output);
-  if (files.length > 0 && only === undefined)
-    for (const line of formatStatistics([...measureShares(questions), ...measureBlindScores(questions)]))
+  const missedInBank = banks.value === null ? 0 : reportBank(banks.value, questions, data, output);
+  const others = questions.filter(({ origin }) => origin !== 'parallelForm');
+  if (files.length > 0 && only === undefined && others.length > 0)
+    for (const line of formatStatistics([...measureShares(others), ...measureBlindScores(others)]))
       output.line(line);
+  const missed = missedInBank + (only === undefined ? reportParallelForms(questions, output) : 0);
   const sourceOnly = questions.filter(({ item }) => !isSimulatedQuestion(item)).length;
   if (sourceOnly > 0) output.line(`Questions without "given", whose keys were not simulated: ${sourceOnly}.`);
   if (qualityErrors.length + missed > 0) output.line(`Quality errors: ${qualityErrors.length + missed}.`);
@@ -106,15 +112,17 @@ function readQuestions(
 ): ReadResult<readonly SelectedQuestion[]> {
   const builtIn = new Map<string, QuestionOrigin>([
     ...listBuiltInQuestionFiles().map((path) => [path, 'active'] as const),
+    ...formNames.map((form) => [getFormFile(form), 'parallelForm'] as const),
     ...listRetiredQuestionFiles().map((path) => [path, 'retired'] as const),
   ]);
   const all = [...builtIn.keys(), ...(data === undefined ? [] : listCustomQuestionFiles(data))];
   const questions: SelectedQuestion[] = [];
   const errors: LevelError[] = [];
   for (const path of files.length > 0 ? files : all) {
-    const read = readQuestionFile(path, objectives);
     const origin = builtIn.get(resolve(path)) ?? 'custom';
-    if (read.ok) questions.push(...read.value.map((question) => ({ ...question, origin })));
+    const read = readQuestionFile(path, origin === 'parallelForm' ? listModuleObjectives() : objectives);
+    if (read.ok)
+      questions.push(...read.value.map((question) => ({ ...question, origin, path: resolve(path) })));
     else errors.push(...read.error);
   }
   return errors.length > 0 ? err(errors) : ok(questions);
@@ -160,6 +168,21 @@ function reportBank(
     ...(custom === null ? [] : listRetiredQuestionWarnings(custom)),
   ])
     output.line(line);
+  return statistics.filter(missesTarget).length;
+}
+
+/** Prints the statistics of the parallel forms among the questions. Returns the missed targets. */
+function reportParallelForms(questions: readonly SelectedQuestion[], output: Output): number {
+  if (!questions.some(({ origin }) => origin === 'parallelForm')) return 0;
+  const active = questions.filter(({ origin }) => origin === 'active');
+  const files = listBuiltInQuestionFiles();
+  const hasWholeBank = files.every((file) => active.some(({ path }) => path === file));
+  const bank = hasWholeBank ? active : readBuiltInQuestions(files);
+  const statistics = formNames.flatMap((name) => {
+    const form = questions.filter(({ path }) => path === getFormFile(name));
+    return form.length === 0 ? [] : measureParallelForm(name, form, bank);
+  });
+  for (const line of formatStatistics(statistics)) output.line(line);
   return statistics.filter(missesTarget).length;
 }
 

@@ -32,15 +32,17 @@ export {
 } from './questions/custom-content.ts';
 export { renderBankExhibits } from './questions/deliver-exhibits.ts';
 export { formatObjectiveCoverageTable } from './questions/objective-table.ts';
+export { getFormFile, listModuleObjectives, readParallelForms } from './questions/parallel-forms.ts';
 export {
   formatStatistics,
   measureBlindScores,
   measureExams,
+  measureParallelForm,
   measureShares,
   missesTarget,
 } from './questions/quality/bank-statistics.ts';
 export { listBuiltInLabs, readBuiltInExams } from './questions/read-exams.ts';
-export { readQuestionBank, toExamQuestion } from './questions/read-question-bank.ts';
+export { readBuiltInQuestions, readQuestionBank, toExamQuestion } from './questions/read-question-bank.ts';
 export {
   type LocatedQuestion,
   listBuiltInQuestionFiles,

@@ -1,6 +1,7 @@
 import { drawRandom, shuffled } from '#kernel';
 import type { ExamAttempt, ExamTask } from './exam-attempt.ts';
 import type { Exam } from './exam-schema.ts';
+import { selectFormQuestions } from './parallel-forms.ts';
 import { levelPools, listPool } from './performance-task.ts';
 import type { QuestionBank } from './question-bank.ts';
 import type { ExamQuestion } from './question-schema.ts';
@@ -63,9 +64,10 @@ export function createExamAttempt(
     const sets = ids.map((study) => items.filter((item) => item.study === study));
     studies.push(...pickDistinctTopics(sets, count, [...levelTopics, ...studies]));
   }
+  const eligible = selectFormQuestions(items, seed);
   const questions: ExamQuestion[] = [];
   for (const { objective, items: count } of exam.tasks) {
-    const standalone = items.filter((item) => item.objective === objective && item.study === undefined);
+    const standalone = eligible.filter((item) => item.objective === objective && item.study === undefined);
     const sets = shuffled(standalone, seed, objective).map((item) => [item]);
     questions.push(...pickDistinctTopics(sets, count, [...levelTopics, ...studies, ...questions]));
   }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Assessment } from './parallel-forms.ts';
 
 const name = z.string().min(1);
 const count = (max: number) => z.int().min(0).max(max).default(0);
@@ -62,7 +63,10 @@ export const examSchema = z.strictObject({
 
 export const QUIZ_EXAM_ID = 'quiz';
 
-export type Exam = z.output<typeof examSchema>;
+export type Exam = z.output<typeof examSchema> & {
+  /** Present if the exam is a quiz that asks one of the parallel forms. */
+  readonly assessment?: Assessment;
+};
 
 export const getTimeLimitMs = ({ minutes }: Pick<Exam, 'minutes'>): number => minutes * 60_000;
 

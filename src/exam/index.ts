@@ -113,6 +113,28 @@ export {
   gradeLab,
 } from './lab-grade.ts';
 export {
+  assessGainCertainty,
+  type CourseTestResults,
+  courseTestResultsSchema,
+  type FormResult,
+  type Gain,
+  gradeForm,
+  MIN_CLASS_SIZE,
+  measureGain,
+  type TestResults,
+} from './learning-gain.ts';
+export {
+  type Assessment,
+  FORM_LENGTH,
+  type FormName,
+  formNames,
+  getFormOfSeed,
+  getOtherForm,
+  type ParallelForms,
+  selectFormQuestions,
+  toFormSeed,
+} from './parallel-forms.ts';
+export {
   getLevelWorth,
   getPerformanceTaskWorth,
   isPerformanceTask,

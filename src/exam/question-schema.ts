@@ -265,6 +265,8 @@ export interface ExamQuestion {
   readonly kind: QuestionKind;
   readonly objective: string;
   readonly point?: string;
+  /** Present if the question belongs to the pretest and posttest. */
+  readonly form?: 'A' | 'B';
   /** The ID of the case study that contains the question. */
   readonly study?: string;
   readonly screen?: HotAreaScreenSpec;

@@ -1,5 +1,6 @@
 import type app from './locales/en/app.json';
 import type archive from './locales/en/archive.json';
+import type assessment from './locales/en/assessment.json';
 import type audio from './locales/en/audio.json';
 import type briefing from './locales/en/briefing.json';
 import type build from './locales/en/build.json';
@@ -74,6 +75,7 @@ export interface Resources {
   ui: typeof ui;
   app: typeof app;
   archive: typeof archive;
+  assessment: typeof assessment;
   audio: typeof audio;
   briefing: typeof briefing;
   build: typeof build;

@@ -14,12 +14,12 @@ import { addCommandRoutes } from './command-routes.ts';
 import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
 import { CourseService } from './course/course-service.ts';
 import { addGradingRoutes } from './course/grading-routes.ts';
+import type { QuizSource } from './course/quiz.ts';
 import { addOwnResultRoute, addResultsRoute } from './course/result-routes.ts';
 import { addScormRoute, type ScormPackager } from './course/scorm-route.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
-import type { ExamSource } from './exam/exam-content.ts';
 import { ExamGrader } from './exam/exam-grader.ts';
 import { addExamSessionRoutes } from './exam/exam-session-routes.ts';
 import { ExamStore } from './exam/exam-store.ts';
@@ -51,7 +51,7 @@ export interface ClassServerOptions extends HttpOptions {
   /** Serves the built game. */
   readonly serveFile: (request: IncomingMessage, response: ServerResponse) => void;
   readonly levels: LevelProvider;
-  readonly exams: ExamSource;
+  readonly exams: QuizSource;
   readonly createScormPackage: ScormPackager;
   /** Returns the wall-clock time in ms. Used for exam timing. */
   readonly now?: () => number;

@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import { parse } from 'yaml';
+import { readParallelForms } from '../../src/courseware/questions/parallel-forms.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { closePages, newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
-import { CourseClient } from '../support/class/course.ts';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { openCoursePage, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
@@ -230,4 +231,49 @@ it('runs a custom quiz in a course, with an extra attempt and a withheld review'
   expect(await back.getAttribute('href')).toBe(`#/class/${pin}`);
   expect(pageProblems(anna).filter((problem) => !problem.includes('409'))).toEqual([]);
   await anna.context().close();
+});
+
+it('adds a pretest and a posttest to a course, and shows the gain', async () => {
+  const course = await CourseClient.create(api, ['00-first-five-minutes']);
+  await desk.goto(`${server.url}/#/trainer/${course.record.id}/course`);
+  await press(desk, 'Edit list');
+  await press(desk, 'Add quiz');
+  await press(desk, 'Add a pretest and posttest instead');
+  await desk.getByText('The pretest is added at the beginning').waitFor();
+  expect(await findScreenProblems(desk, 'pretest and posttest', 'dialog')).toEqual([]);
+  await press(desk, 'Add both tests');
+  await desk.getByRole('dialog').waitFor({ state: 'detached' });
+  const [pretest = '', , posttest = ''] = (await course.gradebook()).activities.map(({ id }) => id);
+  for (const id of [pretest, posttest])
+    await api.request('POST', `${course.path}/activities/${id}`, { state: 'open' });
+  await openCoursePage(desk, 'Grades');
+  await desk.getByText('Nobody has finished the pretest or the posttest yet.').waitFor();
+
+  const anna = await joinAs('Anna', course.record.pin);
+  await press(anna, /^Take quiz.*Pretest/);
+  await anna.getByText('This test is optional and ungraded.').waitFor();
+  await press(anna, 'Start quiz');
+  await anna.getByRole('radio').first().press('Space');
+  expect(await findScreenProblems(anna, 'pretest question')).toEqual([]);
+  await press(anna, 'End quiz');
+  await press(anna, 'End quiz');
+  await anna.getByText('The correct answers are not shown, because the posttest').waitFor();
+  await anna.context().close();
+
+  const ben = await CourseTrainee.join(server.url, course.record.pin, 'Ben');
+  for (const [id, correct] of [
+    [pretest, 3],
+    [posttest, 9],
+  ] as const) {
+    const candidate = new Candidate(server.url, '').setToken((await ben.enter(id)).token);
+    await candidate.begin();
+    let answered = 0;
+    await candidate.answerAll(0, readParallelForms().items, () => answered++ < correct);
+    await candidate.act(0, { act: 'finish' });
+  }
+  await desk.getByText('The class is too small to conclude much.').waitFor();
+  await desk.getByRole('row', { name: 'All topics 25% 75% +50' }).waitFor();
+  await desk.getByText('Gain by trainee').press('Enter');
+  await desk.getByRole('row', { name: /^Ben 25% 75% \+50/ }).waitFor();
+  expect(await findScreenProblems(desk, 'learning gain')).toEqual([]);
 });

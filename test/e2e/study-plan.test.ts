@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { selectCoreContent } from '#exam';
+import { FORM_LENGTH, selectCoreContent } from '#exam';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { findSuccessors } from '../../src/courseware/questions/successors.ts';
@@ -64,6 +64,33 @@ it('a newcomer takes the placement test, gets a study plan and moves it to anoth
   await link(other, 'View study plan').click();
   await heading(other, 'Objectives to study first').waitFor();
   expect(pageProblems(other)).toEqual([]);
+});
+
+it('a solo learner takes the pretest after the first failover, and sees the gain after the posttest', async () => {
+  const page = await sharedGamePage('#/practice');
+  await link(page, 'Measure your learning').press('Enter');
+  await link(page, 'Open first lab').waitFor();
+  expect(await button(page, 'Start pretest').count()).toBe(0);
+  const first = { medal: 'gold', bestLostUserMs: 0, runs: 1, wins: 1 };
+  await seedBrowserStore(page, 'progress', { version: 1, levels: { '00-first-five-minutes': first } });
+  await reloadAtRoute(page, inject('baseUrl'), '#/course');
+  await link(page, 'Measure your learning with a pretest').press('Enter');
+  for (const test of ['pretest', 'posttest']) {
+    await button(page, `Start ${test}`).waitFor();
+    expect(await findScreenProblems(page, `before the ${test}`)).toEqual([]);
+    expect(await page.locator('.question').count()).toBe(0);
+    await button(page, `Start ${test}`).press('Enter');
+    for (let number = 1; number <= FORM_LENGTH; number++) {
+      await page.getByText(`Question ${number} of ${FORM_LENGTH}`).waitFor();
+      if (number === 2 && test === 'pretest') await reload(page);
+      await button(page, 'I don’t know').press('Enter');
+    }
+  }
+  await page.getByRole('row', { name: 'All topics 0% 0% 0' }).waitFor();
+  await page.getByRole('button', { name: /^Question 1 ·/ }).press('Enter');
+  await page.locator('.study-reviewed .question').waitFor();
+  expect(await findScreenProblems(page, 'solo learning gain')).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
 });
 
 it('a custom quiz shows live counts, survives a reload and feeds the readiness page', async () => {

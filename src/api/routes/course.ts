@@ -14,6 +14,7 @@ import {
   rosterRequestSchema,
   voteCountsSchema,
 } from '#classroom';
+import { courseTestResultsSchema } from '#exam';
 import { unchecked } from '#schema';
 import { route } from '../route.ts';
 
@@ -35,6 +36,9 @@ export const courseRoutes = {
   exportScorm: route('GET', '/class/trainer/courses/:id/scorm', {
     query: z.object({ version: z._default(z.enum(['1.2', '2004']), '2004') }),
     response: unchecked<Blob>(),
+  }),
+  getTestResults: route('GET', '/class/trainer/courses/:id/test-results', {
+    response: courseTestResultsSchema,
   }),
   updateRoster: route('POST', '/class/trainer/courses/:id/roster', {
     body: rosterRequestSchema,

@@ -7,8 +7,8 @@ import type { LocatedQuestion } from './read-questions.ts';
 import { renderTextExhibit } from './render-exhibit.ts';
 import { type AnswerOutcome, contradictsKey, formatKeyError, simulateAnswers } from './validate-question.ts';
 
-/** Quality problems are errors in active built-in questions, and warnings in custom ones. */
-export type QuestionOrigin = 'active' | 'retired' | 'custom';
+/** Quality problems are errors in active questions and the parallel forms, and warnings in custom questions. */
+export type QuestionOrigin = 'active' | 'parallelForm' | 'retired' | 'custom';
 
 /** The findings for one question, as printable messages. */
 export interface QuestionFindings {
@@ -39,7 +39,7 @@ export function checkQuestion(
   const isChoice = item.kind !== 'sequence' && item.kind !== 'match';
   return ok({
     keyErrors,
-    qualityErrors: origin === 'active' ? problems.map((problem) => `${item.id}: ${problem}`) : [],
+    qualityErrors: origin === 'custom' ? [] : problems.map((problem) => `${item.id}: ${problem}`),
     warnings: origin === 'custom' ? problems.map((problem) => `Warning: ${item.id}: ${problem}`) : [],
     explanation: [
       `${item.id} (${item.kind}${isDecisionQuestion(item) ? ', decision' : ''})`,

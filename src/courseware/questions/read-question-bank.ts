@@ -133,7 +133,7 @@ export function readBuiltInQuestions(files: readonly string[]): readonly Located
 }
 
 /** Returns the result's value, or throws an error that lists all of its errors. */
-function unwrapOrThrow<T>(read: Result<T, readonly LevelError[]>): T {
+export function unwrapOrThrow<T>(read: Result<T, readonly LevelError[]>): T {
   if (!read.ok) throw new Error(read.error.map(formatLevelError).join('\n'));
   return read.value;
 }

@@ -27,6 +27,7 @@ export function describeActivity(activity: Activity, course: Course | null): Cou
     ...(kind === 'lab' && activity.isTeamLab && { isTeamLab: true }),
     ...(kind === 'lab' && activity.isChallenge && { isChallenge: true }),
     ...(kind === 'lab' && activity.year && { year: { design: activity.year.design } }),
+    ...(kind === 'quiz' && activity.assessment && { assessment: activity.assessment }),
     state: isClosed(activity) ? 'closed' : openState,
     grading: { ...grading, rule: grading.rule ?? course?.rule ?? 'best' },
     settings: {

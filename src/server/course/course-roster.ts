@@ -10,12 +10,12 @@ import {
   withNameNumber,
 } from '#classroom';
 import { isWorking } from '#exam';
-import { type Activity, type Course, isExamSession, type SeatIn } from '../class-kinds.ts';
+import { type Activity, type Course, type ExamSession, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
 import { getSittingLimit, listSittings, type Sitting } from '../exam/sittings.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
-import { type ClassStore, type SeatLinks, toNameColumns } from '../store/class-store.ts';
+import { type ClassStore, type Enrollment, type SeatLinks, toNameColumns } from '../store/class-store.ts';
 import { inBatches } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
 import { placeInTeams } from '../team/form-teams.ts';
@@ -23,6 +23,7 @@ import { findMember, listTeams } from '../team/team-store.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import { listActivitySeats } from './activity-seats.ts';
 import type { AdjustmentStore } from './adjustment-store.ts';
+import { enrollInAssessment } from './assign-form.ts';
 import { describeActivity } from './course-record.ts';
 import { buildTraineeYear } from './own-year.ts';
 import { changeTraineeDetails, readTraineeDetails } from './trainee-details.ts';
@@ -234,7 +235,7 @@ export class CourseRoster {
     // The instructor's exception for a trainee outranks the lock that a released review sets.
     const isInvited = isRetake || (adjustment?.extendedUntil ?? now) > now;
     if (state === 'closed' || (activity.isLocked && !isInvited)) throw new HttpError(403, 'labClosed');
-    const enrollment = isExamSession(activity) ? createEnrollment() : undefined;
+    const enrollment = isExamSession(activity) ? await this.createEnrollment(trainee, activity) : undefined;
     const level =
       activity.kind === 'lab' && hasOwnDesigns(activity)
         ? await buildTraineeYear(this.store, this.yearProcess, trainee, activity)
@@ -243,6 +244,13 @@ export class CourseRoster {
     if (!(await this.addSeat(seat, { trainee: trainee.id, enrollment, level, isRetake })))
       throw new HttpError(409, 'nameTaken');
     return id;
+  }
+
+  private async createEnrollment(trainee: SeatIn<Course>, session: ExamSession): Promise<Enrollment> {
+    if (session.kind !== 'quiz' || session.assessment === undefined) return createEnrollment();
+    const joined = (await this.list(trainee.classId)).filter(({ hasJoined }) => hasJoined);
+    const position = joined.findIndex(({ id }) => id === trainee.id);
+    return enrollInAssessment(this.store, trainee, session.assessment, position);
   }
 
   /** Whether a trainee has started a quiz or exam and is still working on it. */

@@ -20,6 +20,7 @@ import { buildCourseProgress, buildGradebook } from './gradebook.ts';
 import { describeQuizContent } from './quiz.ts';
 import { isReportDue } from './report-deadline.ts';
 import { sendGradebook } from './send-gradebook.ts';
+import { readTestResults } from './test-results.ts';
 
 /** An LMS controls the activities and trainees of its courses. */
 async function getEditable(courses: ServerServices['courses'], id: string): Promise<Course> {
@@ -51,6 +52,10 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 
   addRoute(app, courseRoutes.getReview, async ({ params }) =>
     buildCourseReview(services, await courses.get(params.id)),
+  );
+
+  addRoute(app, courseRoutes.getTestResults, async ({ params }) =>
+    readTestResults(services, await courses.get(params.id)),
   );
 
   addRoute(app, courseRoutes.getPlan, async ({ params }) => exportPlan(store, await courses.get(params.id)));

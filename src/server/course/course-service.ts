@@ -96,6 +96,7 @@ export class CourseService {
     for (const id of listClassIds(course)) await updateClass(this.store.db, id, (one) => ({ ...one, title }));
   }
 
+  /** Adds an activity at the end of a course, or a pretest at its beginning. */
   async addActivity(course: Course, planned: PlannedActivity): Promise<void> {
     if (course.activities.length >= MAX_COURSE_ACTIVITIES)
       throw new HttpError(400, 'tooManyActivities', MAX_COURSE_ACTIVITIES);
@@ -103,6 +104,8 @@ export class CourseService {
     requireChallenge(draft.definition, await loadActivities(this.store, course));
     await getOrCreateClass(this.store, withParent(draft, course));
     await this.append(course.id, draft.id);
+    if ('quiz' in planned && planned.assessment === 'pretest')
+      await this.updateActivity(await this.get(course.id), draft.id, { position: 0 });
   }
 
   async updateActivity(course: Course, id: string, update: ActivityUpdate): Promise<void> {

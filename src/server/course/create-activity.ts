@@ -41,6 +41,7 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
   const teamSize = kind === 'lab' ? chosen.teams : undefined;
   if (kind === 'lab' && teamSize && !canPlayInTeams(activity))
     throw new HttpError(400, 'teamsNeedCase', activity.levelId);
+  const isAssessment = activity.kind === 'quiz' && activity.assessment !== undefined;
   const optional = (kind === 'lab' && chosen.optional) || undefined;
   const {
     hints = DEFAULT_LAB_OPTIONS.hints,
@@ -57,7 +58,7 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
     schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction, breakBefore, teaching, optional },
     grading: {
       ...grading,
-      weight: weight ?? (teamSize === undefined ? undefined : 0),
+      weight: isAssessment ? 0 : (weight ?? (teamSize === undefined ? undefined : 0)),
       dueAt,
       attemptLimit: kind === 'lab' ? attempts : undefined,
       review: kind === 'quiz' ? review : undefined,
@@ -112,10 +113,10 @@ function draftContent(
     );
   const quizSource = { ...examSource, getQuestionBank: () => buildQuizBank(examSource, planned) };
   const draft = draftExamSession(exams, quizSource, { ...request, examId: QUIZ_EXAM_ID }, common);
-  const { topics, source, questionIds, questions } = planned;
+  const { topics, source, questionIds, questions, assessment } = planned;
   return {
     ...draft,
-    definition: { ...draft.definition, kind: 'quiz', topics, source, questionIds, questions },
+    definition: { ...draft.definition, kind: 'quiz', topics, source, questionIds, questions, assessment },
   };
 }
 

@@ -30,7 +30,7 @@ async function toPlannedActivity(store: ClassStore, activity: Activity): Promise
       };
     }
     case 'quiz': {
-      const { examId, titles, topics, source, questionIds, questions, grading } = activity;
+      const { examId, titles, topics, source, questionIds, questions, assessment, grading } = activity;
       const [title = examId] = Object.values(titles);
       return {
         quiz: title,
@@ -40,6 +40,7 @@ async function toPlannedActivity(store: ClassStore, activity: Activity): Promise
         source,
         questionIds: questionIds && [...questionIds],
         questions,
+        assessment,
         review: grading?.review,
       };
     }

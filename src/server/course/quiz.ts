@@ -1,5 +1,13 @@
 import type { CourseCatalog, PlannedQuiz, QuizSelection } from '#classroom';
-import { type Exam, type ExamQuestion, QUIZ_EXAM_ID, type QuestionBank } from '#exam';
+import {
+  type Assessment,
+  type Exam,
+  type ExamQuestion,
+  PASS_SCORE,
+  type ParallelForms,
+  QUIZ_EXAM_ID,
+  type QuestionBank,
+} from '#exam';
 import type { ExamSource } from '../exam/exam-content.ts';
 import { HttpError } from '../requests.ts';
 
@@ -7,6 +15,7 @@ import { HttpError } from '../requests.ts';
 export interface QuizSource extends ExamSource {
   /** Renders the text exhibits of the questions that one of the bank's exams can draw. */
   withExhibits?(bank: QuestionBank, examId: string): QuestionBank;
+  getParallelForms?(): ParallelForms;
 }
 
 const PASS_SHARE = 0.65;
@@ -60,7 +69,8 @@ function selectPools(examSource: ExamSource, { topics, source, questionIds = [] 
 
 /** Builds a question bank whose only exam is the quiz. The questions are spread evenly over the topics. */
 export function buildQuizBank(source: QuizSource, planned: PlannedQuiz): QuestionBank {
-  const { quiz: title, questions, minutes } = planned;
+  const { quiz: title, questions, assessment } = planned;
+  if (assessment !== undefined) return buildAssessmentBank(source, planned, assessment);
   const pools = selectPools(source, planned);
   const objectives = pools.map(({ objective }) => objective);
   const slots = pools
@@ -68,9 +78,33 @@ export function buildQuizBank(source: QuizSource, planned: PlannedQuiz): Questio
     .sort((a, b) => a.round - b.round)
     .slice(0, questions);
   if (slots.length < questions) throw new HttpError(400, 'noQuestions', title);
+  const exams = [defineQuiz(planned, objectives, slots)];
+  const bank = { objectives, items: pools.flatMap(({ pool }) => pool), rooms: [], exams };
+  return source.withExhibits?.(bank, QUIZ_EXAM_ID) ?? bank;
+}
+
+/** Builds the bank of a pretest or posttest. It has both forms, and each attempt asks one of them in full. */
+function buildAssessmentBank(source: QuizSource, planned: PlannedQuiz, assessment: Assessment): QuestionBank {
+  const forms = source.getParallelForms?.();
+  if (forms === undefined) throw new HttpError(400, 'noQuestions', planned.quiz);
+  const quiz = defineQuiz(
+    planned,
+    forms.objectives,
+    forms.items.filter(({ form }) => form === 'A'),
+  );
+  // With this passing share, the gradebook's percentage is the share of correct answers.
+  return { ...forms, rooms: [], exams: [{ ...quiz, assessment, pass: PASS_SCORE / 1000 }] };
+}
+
+/** @param slots the topic of each question to ask */
+function defineQuiz(
+  { quiz: title, minutes }: PlannedQuiz,
+  objectives: QuestionBank['objectives'],
+  slots: readonly Pick<ExamQuestion, 'objective'>[],
+): Exam {
   const languages = new Set(objectives.flatMap(({ text }) => Object.keys(text)));
   const leadIn = (language: string) => objectives.flatMap(({ text }) => text[language] ?? []).join(' · ');
-  const exam: Exam = {
+  return {
     id: QUIZ_EXAM_ID,
     minutes,
     pass: PASS_SHARE,
@@ -86,6 +120,4 @@ export function buildQuizBank(source: QuizSource, planned: PlannedQuiz): Questio
       .filter(({ items }) => items > 0),
     text: Object.fromEntries([...languages].map((language) => [language, { title, lead: leadIn(language) }])),
   };
-  const bank = { objectives, items: pools.flatMap(({ pool }) => pool), rooms: [], exams: [exam] };
-  return source.withExhibits?.(bank, QUIZ_EXAM_ID) ?? bank;
 }

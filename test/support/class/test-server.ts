@@ -2,6 +2,7 @@ import { scryptSync } from 'node:crypto';
 import type { QuestionBank } from '#exam';
 import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
+import { readParallelForms } from '../../../src/courseware/questions/parallel-forms.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import type { ClassServerOptions } from '../../../src/server/class-server.ts';
 import { loadToolKey } from '../../../src/server/lti/tool-key.ts';
@@ -85,6 +86,7 @@ export async function startTestServer(
     exams: {
       exams: () => questionBank().exams,
       getQuestionBank: questionBank,
+      getParallelForms: readParallelForms,
       level: getBuiltInLevel,
       validateQuestion: async () => null,
     },

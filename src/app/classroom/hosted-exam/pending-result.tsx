@@ -4,7 +4,11 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { useHeadingFocus } from '../../shell/heading-focus.ts';
 import { NoticePage } from '../../shell/notice-page.tsx';
-import { activityTextKeys, useDateTimeFormatter } from '../../study/exam/exam-summary.ts';
+import {
+  activityTextKeys,
+  formatAssessmentScore,
+  useDateTimeFormatter,
+} from '../../study/exam/exam-summary.ts';
 import { CourseLink } from './course-link.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
@@ -33,14 +37,16 @@ export function PendingResultPage({
   readonly client: HostedExamClient;
   readonly pending: PendingResultState;
 }) {
-  const { t } = useTranslation(['exam', 'exam-session']);
+  const { t } = useTranslation(['exam', 'exam-session', 'assessment']);
   const isOnline = useStore(client.isOnline);
   const formatTime = useDateTimeFormatter();
   const { exam, until, coursePin } = useStore(client.record).facts;
   useHeadingFocus();
   const keyOf = activityTextKeys(exam);
-  const heldReason =
-    coursePin === undefined || isQuiz(exam)
+  const isPretest = exam.assessment === 'pretest';
+  const heldReason = isPretest
+    ? 'assessment:pretest.submitted'
+    : coursePin === undefined || isQuiz(exam)
       ? keyOf('held.pending.reviewHeld')
       : 'exam-session:course.reviewHeld';
   const reason = pending.kind === 'reviewHeld' ? heldReason : (`held.pending.${pending.kind}` as const);
@@ -50,12 +56,14 @@ export function PendingResultPage({
       title={t(keyOf(pending.kind === 'grading' && isOnline ? 'held.marking' : 'held.submitted'))}
       actions={coursePin === undefined ? null : <CourseLink pin={coursePin} />}
     >
-      {pending.kind === 'reviewHeld' && (
+      {pending.kind === 'reviewHeld' && !isPretest && (
         <p>
           <strong>
-            {t(pending.score.isPassed ? 'held.scorePassed' : 'held.scoreFailed', {
-              points: pending.score.points,
-            })}
+            {exam.assessment
+              ? formatAssessmentScore(pending.score.points)
+              : t(pending.score.isPassed ? 'held.scorePassed' : 'held.scoreFailed', {
+                  points: pending.score.points,
+                })}
           </strong>
         </p>
       )}

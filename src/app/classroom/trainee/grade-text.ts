@@ -87,7 +87,7 @@ export function describeGradeWithoutOverride(cell: GradebookCell | null, grade: 
 
 /** Lists what a grade's number does not show: whether the work was passed or finished, and any exceptions. */
 export function listGradeNotes(
-  { kind }: CourseActivity,
+  { kind, assessment }: CourseActivity,
   cell: GradebookCell | null,
   grade: Grade | undefined,
 ): readonly string[] {
@@ -96,7 +96,9 @@ export function listGradeNotes(
   const counted = kind === 'lab' && cell !== null && isCalculated && getCountedAttempt(cell);
   const hasResult = cell !== null && isCalculated && (counted || typeof cell.exam === 'object');
   return [
-    hasResult && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
+    hasResult &&
+      assessment === undefined &&
+      t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
     counted && counted.row?.year?.isRelaxed === true && t('class:years.relaxed'),
     counted &&

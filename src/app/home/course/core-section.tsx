@@ -1,7 +1,14 @@
 import { useTranslation } from 'react-i18next';
-import { coreParts, coreSteps, findNextCoreStep, followsCore } from '../../platform/progress/core-course.ts';
+import {
+  coreParts,
+  coreSteps,
+  findNextCoreStep,
+  followsCore,
+  hasSeenFirstFailover,
+} from '../../platform/progress/core-course.ts';
 import { isStepCompleted } from '../../platform/progress/learning-path.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { ASSESSMENT_ROUTE } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { useStepAction, useStepTitle } from '../../shell/continue-link.tsx';
@@ -26,6 +33,11 @@ export function CoreSection() {
         <div>
           <h2 id="core-course">{t('core.title')}</h2>
           <p className="course-lead">{t(done === coreSteps.length ? 'core.finished' : 'core.lead')}</p>
+          {courseRoute === null && hasSeenFirstFailover(progress) && (
+            <p className="course-lead">
+              <a href={hrefOf(ASSESSMENT_ROUTE)}>{t('core.measure')}</a>
+            </p>
+          )}
         </div>
         <p className="course-count">{t('course.mastered', { done, all: coreSteps.length })}</p>
       </header>

@@ -140,6 +140,8 @@ export function recordExamReview(
   items: readonly ExamQuestion[],
   now: number,
 ): AnswerHistory {
+  // The pretest and posttest do not count as practice.
+  if (items.some(({ form }) => form !== undefined)) return history;
   const { exam, finishedAt, result, sitting } = evidence;
   const withdrawn = listWithdrawnTasks(evidence);
   const answers = sitting.tasks.flatMap((task) => {

@@ -1,6 +1,6 @@
 import { coreCourse } from 'virtual:learning-path';
 import { toChallengeId } from '#session/activities';
-import { findNextStep, hasMovedPast, type PathStep, selectSteps } from './learning-path.ts';
+import { findNextStep, hasMovedPast, isStepCompleted, type PathStep, selectSteps } from './learning-path.ts';
 import type { Progress } from './progress.ts';
 
 /** A year belongs to the module of its challenge. */
@@ -20,6 +20,10 @@ export const coreParts = coreCourse.map(({ minutes, steps }) => ({
 }));
 
 export const coreSteps: readonly PathStep[] = coreParts.flatMap(({ steps }) => steps);
+
+/** The core course begins with a failover, which precedes even the pretest. */
+export const hasSeenFirstFailover = (progress: Progress): boolean =>
+  coreSteps.slice(0, 1).every((step) => isStepCompleted(progress, step));
 
 const findCoreStep = (stepId: string | undefined) => coreSteps.find(({ id }) => id === stepId);
 

@@ -7,11 +7,11 @@ import {
   parseAnswerHistory,
 } from './answer-history.ts';
 import { FINDING_HISTORY_KEY, mergeFindingHistories, parseFindingHistory } from './finding-history.ts';
-import { parseQuiz, QUIZ_KEYS } from './quiz.ts';
+import { ASSESSMENTS_KEY, parseAssessments, parseQuiz, QUIZ_KEYS } from './quiz.ts';
 import { mergeReviewSchedules, parseReviewSchedule } from './review-schedule.ts';
 import { parseTaskIds, SOLVED_TASKS_KEY } from './solved-tasks.ts';
 
-/** Merges the `study` section of a progress file. A placement test or quiz in this browser is kept. */
+/** Merges the `study` section of a progress file. A test or quiz in this browser is kept. */
 export async function importStudyData(
   storage: KeyValueStore,
   data: Readonly<Record<string, unknown>>,
@@ -27,5 +27,6 @@ export async function importStudyData(
   );
   for (const key of Object.values(QUIZ_KEYS)) await merge(key, parseQuiz, (mine, theirs) => mine ?? theirs);
   await merge(FINDING_HISTORY_KEY, parseFindingHistory, mergeFindingHistories);
+  await merge(ASSESSMENTS_KEY, parseAssessments, (mine, theirs) => mine ?? theirs);
   await merge(SOLVED_TASKS_KEY, parseTaskIds, (mine, theirs) => [...new Set([...mine, ...theirs])]);
 }

@@ -13,7 +13,7 @@ export interface ProgressFile {
   /** Each custom level's files, by name. Exports from earlier releases have no levels. */
   readonly levels: readonly Readonly<Record<string, string>>[];
   /**
-   * The review schedule, answer history, placement test, custom quiz and solved tasks, by storage key. They
+   * The review schedule, answer history, tests, custom quiz and solved tasks, by storage key. They
    * are validated on import. Exports from earlier releases have none.
    */
   readonly study: Readonly<Record<string, unknown>>;
@@ -37,6 +37,7 @@ export async function readStudyData(storage: KeyValueStore): Promise<ProgressFil
     'study:history',
     'study:placement',
     'study:quiz',
+    'study:assessments',
     'study:findings',
     'performance-tasks',
   ];

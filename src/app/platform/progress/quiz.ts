@@ -42,6 +42,16 @@ export type QuizAction =
 /** Parses a stored or imported quiz. Returns null if it is missing or invalid. */
 export const parseQuiz = (value: unknown): Quiz | null => quizSchema.safeParse(value).data ?? null;
 
+const assessmentsSchema = z.object({ pretest: quizSchema, posttest: quizSchema.optional() });
+
+/** A solo learner's pretest and posttest. They are stored together because they must use different forms. */
+export type SoloAssessments = z.output<typeof assessmentsSchema>;
+
+export const ASSESSMENTS_KEY = 'study:assessments';
+
+export const parseAssessments = (value: unknown): SoloAssessments | null =>
+  assessmentsSchema.safeParse(value).data ?? null;
+
 export const parseQuizSettings = (value: unknown): QuizSettings =>
   settingsSchema.safeParse(value).data ?? settingsSchema.parse({});
 

@@ -24,6 +24,7 @@ const studyRoute = (...path: readonly string[]): Route => ({
 export const PRACTICE_ROUTE: Route = { screen: 'practice' };
 export const TASKS_ROUTE: Route = { screen: 'practice', path: [TASKS_PREFIX] };
 export const PLACEMENT_ROUTE = studyRoute('placement');
+export const ASSESSMENT_ROUTE = studyRoute('assessment');
 export const QUIZ_SETUP_ROUTE = studyRoute('new-quiz');
 export const QUIZ_ROUTE = studyRoute('quiz');
 

@@ -1,11 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import { type Exam, getRemainingAttempts, isPerformanceTask, isQuiz } from '#exam';
+import { formatPercent, translate } from '#i18n';
 
 /** Returns a function that formats a wall-clock timestamp in the current language. */
 export function useDateTimeFormatter(): (at: number) => string {
   const { i18n } = useTranslation();
   return (at) => new Date(at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
 }
+
+/** Formats the points of a pretest or posttest, which has no passing score, as the share of correct answers. */
+export const formatAssessmentScore = (points: number): string =>
+  translate('assessment:score', { percent: formatPercent(points / 1000, 0) });
 
 /** The texts that name the activity. Each has a counterpart under `quiz`. */
 type ActivityTextKey =

@@ -6,7 +6,7 @@ import { passingScore } from './passing-score.ts';
 
 /** The list items that explain grading, for both self-administered and hosted exams. */
 export function GradingRuleListItems({ exam }: { readonly exam: Exam }) {
-  const { t } = useTranslation('exam');
+  const { t } = useTranslation(['exam', 'assessment']);
   const keyOf = activityTextKeys(exam);
   const points = passingScore.get();
   return (
@@ -22,7 +22,11 @@ export function GradingRuleListItems({ exam }: { readonly exam: Exam }) {
         </li>
       )}
       <li>{t(keyOf('start.silent'))}</li>
-      <li>{t('start.pass', { points, percent: formatPercent(getShareForScore(exam, points), 0) })}</li>
+      <li>
+        {exam.assessment
+          ? t(`assessment:${exam.assessment}.rule`)
+          : t('start.pass', { points, percent: formatPercent(getShareForScore(exam, points), 0) })}
+      </li>
     </>
   );
 }

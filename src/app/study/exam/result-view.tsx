@@ -25,7 +25,7 @@ import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { QuestionView } from '../questions/question.tsx';
 import { ExamDisclaimer } from './exam-disclaimer.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
-import { useDateTimeFormatter } from './exam-summary.ts';
+import { formatAssessmentScore, useDateTimeFormatter } from './exam-summary.ts';
 import { isUngradedLaunch } from './lms-launch.ts';
 import { meetsPassingScore, offersCertificate, passingScore } from './passing-score.ts';
 import { ReadinessLinks } from './readiness-links.tsx';
@@ -66,11 +66,12 @@ function downloadEvidence(evidence: ExamEvidence): void {
 }
 
 function Result(props: ResultViewProps) {
-  const { t, i18n } = useTranslation('exam');
+  const { t, i18n } = useTranslation(['exam', 'assessment']);
   const { exam, objectives } = useExamPageContext();
   const { evidence, partOf, note, lead } = props;
   const { result } = evidence;
-  const isPassed = meetsPassingScore(result);
+  const { assessment } = exam;
+  const isPassed = assessment === undefined ? meetsPassingScore(result) : undefined;
   const formatTime = useDateTimeFormatter();
   return (
     <div className="app-screen">
@@ -80,15 +81,23 @@ function Result(props: ResultViewProps) {
             <p className="app-eyebrow">
               {selectTranslation(exam.text, i18n.language)?.title} · {formatTime(evidence.finishedAt)}
             </p>
-            <h1>{t(isPassed ? 'result.passed' : 'result.failed')}</h1>
+            <h1>{assessment ? t('quiz.held.submitted') : t(isPassed ? 'result.passed' : 'result.failed')}</h1>
           </div>
         </header>
         {lead}
         <Card as="section" className="exam-result" data-passed={isPassed}>
           <p>
-            <strong>{t('result.points', { points: result.points })}</strong>
+            <strong>
+              {assessment
+                ? formatAssessmentScore(result.points)
+                : t('result.points', { points: result.points })}
+            </strong>
           </p>
-          <p>{t('result.needed', { points: passingScore.get() })}</p>
+          <p>
+            {assessment
+              ? t(`assessment:${assessment}.rule`)
+              : t('result.needed', { points: passingScore.get() })}
+          </p>
           {isUngradedLaunch() && <p>{t('lms.noCertificate')}</p>}
           {isPassed && !result.isPassed && <p>{t('result.certificateNeeds', { points: PASS_SCORE })}</p>}
           {result.points < 1000 && note !== undefined && <p>{note}</p>}
@@ -103,14 +112,16 @@ function Result(props: ResultViewProps) {
           </div>
           <ExamDisclaimer exam={exam} />
         </Card>
-        <section aria-labelledby="exam-bars">
-          <h2 id="exam-bars">{t('result.objectives')}</h2>
-          <ul className="exam-bars">
-            {result.objectives.map((one) => (
-              <Bar key={one.objective} {...one} />
-            ))}
-          </ul>
-        </section>
+        {assessment === undefined && (
+          <section aria-labelledby="exam-bars">
+            <h2 id="exam-bars">{t('result.objectives')}</h2>
+            <ul className="exam-bars">
+              {result.objectives.map((one) => (
+                <Bar key={one.objective} {...one} />
+              ))}
+            </ul>
+          </section>
+        )}
         <ReadinessLinks certifications={listExamCertifications(exam, objectives)} />
         <Review {...props} />
       </main>

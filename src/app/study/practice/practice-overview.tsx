@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Quiz } from '../../platform/progress/quiz.ts';
 import { assessReadiness } from '../../platform/progress/readiness.ts';
 import {
+  ASSESSMENT_ROUTE,
   type Certification,
   CURRENT_EXAM,
   PLACEMENT_ROUTE,
@@ -24,7 +25,7 @@ import type { StudyStores } from './study-stores.ts';
 
 /** The practice page: a section for each goal, with the current exam first, and then other activities. */
 export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
-  const { t } = useTranslation(['study', 'practice']);
+  const { t } = useTranslation(['study', 'practice', 'assessment']);
   const schedule = useStore(stores.schedule);
   const placement = useStore(stores.placement);
   const input = useReadinessInput(stores);
@@ -71,6 +72,9 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
           <QuizCard stores={stores} />
           <ActivityCard title={t('overview.tasksTitle')} text={t('overview.tasks')}>
             <RouteButton route={TASKS_ROUTE}>{t('overview.openTasks')}</RouteButton>
+          </ActivityCard>
+          <ActivityCard title={t('assessment:title')} text={t('assessment:solo.card')}>
+            <RouteButton route={ASSESSMENT_ROUTE}>{t('assessment:solo.open')}</RouteButton>
           </ActivityCard>
         </div>
         <p className="study-quiet">{t('practice:honest')}</p>

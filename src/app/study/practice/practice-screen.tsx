@@ -22,6 +22,10 @@ const PerformanceTasksScreen = lazyView(
   async () => (await import('../performance-tasks/performance-tasks-screen.tsx')).PerformanceTasksScreen,
 );
 
+const AssessmentPage = lazyView(
+  async () => (await import('../assessment/assessment-page.tsx')).AssessmentPage,
+);
+
 /** Routes to the practice questions, a study page, the performance tasks or an exam. */
 export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
   const [first = '', ...rest] = path;
@@ -39,6 +43,7 @@ function StudyScreen({ path }: { readonly path: readonly string[] }) {
   const [, page, subject = ''] = path;
   if (page === undefined) return <PracticeOverview stores={stores} />;
   if (page === 'placement') return <PlacementPage stores={stores} />;
+  if (page === 'assessment') return <AssessmentPage />;
   if (page === 'new-quiz') return <QuizSetupPage stores={stores} />;
   if (page === 'quiz') return <QuizPage stores={stores} />;
   const module = findModule(subject);

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { QuizKind } from '../../platform/progress/quiz.ts';
+import type { QuizAction, QuizKind } from '../../platform/progress/quiz.ts';
 import { ActionButton, PlainButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
@@ -34,9 +34,28 @@ export function QuizScore(props: {
 
 /** Lists the questions of a finished placement test or quiz. Each expands to show its explanations. */
 export function QuizReview({ stores, kind, seed, answers }: QuizReviewProps) {
+  return (
+    <AnswerList
+      seed={seed}
+      answers={answers}
+      nameOf={useObjectiveName()}
+      act={(action) => void dispatchQuizAction(stores, kind, action)}
+      stores={stores}
+    />
+  );
+}
+
+interface AnswerListProps extends Pick<QuizReviewProps, 'seed' | 'answers'> {
+  readonly nameOf: (objective: string) => string;
+  readonly act: (action: QuizAction) => void;
+  /** Records which answer keys were displayed. Null for questions that never appear in practice. */
+  readonly stores: StudyStores | null;
+}
+
+export function AnswerList({ answers, act, ...shared }: AnswerListProps) {
   const { t } = useTranslation('study');
   const expand = (questions: readonly GradedQuestion[], isExpanded: boolean) =>
-    void dispatchQuizAction(stores, kind, { act: 'expand', ids: questions.map(({ id }) => id), isExpanded });
+    act({ act: 'expand', ids: questions.map(({ id }) => id), isExpanded });
   const missed = answers.filter(({ outcome }) => outcome !== 'correct');
   return (
     <section className="study-stack">
@@ -55,8 +74,7 @@ export function QuizReview({ stores, kind, seed, answers }: QuizReviewProps) {
         {answers.map((question, index) => (
           <ReviewedQuestion
             key={question.id}
-            stores={stores}
-            seed={seed}
+            {...shared}
             question={question}
             name={t('review.question', { number: index + 1 })}
             onToggle={() => expand([question], !question.isExpanded)}
@@ -68,7 +86,7 @@ export function QuizReview({ stores, kind, seed, answers }: QuizReviewProps) {
 }
 
 function ReviewedQuestion(
-  props: Pick<QuizReviewProps, 'stores' | 'seed'> & {
+  props: Pick<AnswerListProps, 'stores' | 'seed' | 'nameOf'> & {
     readonly question: GradedQuestion;
     readonly name: string;
     readonly onToggle: () => void;
@@ -76,13 +94,12 @@ function ReviewedQuestion(
 ) {
   const { t } = useTranslation('study');
   const { item, answer, outcome, isExpanded } = props.question;
-  const nameOf = useObjectiveName();
   useRevealedKey(props.stores, item.id, isExpanded);
   return (
     <Card as="li" className="study-reviewed">
       <PlainButton aria-expanded={isExpanded} onPress={props.onToggle}>
         <span>
-          <strong>{props.name}</strong> · {nameOf(item.objective)}
+          <strong>{props.name}</strong> · {props.nameOf(item.objective)}
         </span>
         <span className="study-badge" data-rating={outcome}>
           {t(`review.outcome.${outcome}`)}

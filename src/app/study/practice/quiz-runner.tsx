@@ -1,5 +1,6 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ExamQuestion } from '#exam';
 import {
   countDisplayedQuestions,
   countGradedQuestions,
@@ -33,52 +34,76 @@ export function QuizRunner({ stores, kind, quiz }: QuizRunnerProps) {
   const { t } = useTranslation('study');
   const [isEnding, setEnding] = useState(false);
   const act = (action: QuizAction) => void dispatchQuizAction(stores, kind, action);
-  const question = gradeQuiz(quiz, stores.items)[quiz.current];
-  const position = t('run.position', { number: quiz.current + 1, total: quiz.questions.length });
   const hasOpenQuestion = countGradedQuestions(quiz) < countDisplayedQuestions(quiz);
-  useRevealedKey(stores, question?.id ?? '', !hasOpenQuestion);
+  useRevealedKey(stores, quiz.questions[quiz.current]?.id ?? '', !hasOpenQuestion);
+  return (
+    <QuizScreen
+      title={t(`${kind}.title`)}
+      finishLabel={t(`${kind}.finish`)}
+      items={stores.items}
+      quiz={quiz}
+      act={act}
+    >
+      <ActionButton onPress={() => (hasOpenQuestion ? setEnding(true) : act({ act: 'finish' }))}>
+        {t(`${kind}.end`)}
+      </ActionButton>
+      {isEnding && (
+        <ConfirmDialog
+          title={t(`${kind}.endTitle`)}
+          body={t('run.endBody')}
+          confirm={t(`${kind}.end`)}
+          onCancel={() => setEnding(false)}
+          onConfirm={() => act({ act: 'finish' })}
+        />
+      )}
+    </QuizScreen>
+  );
+}
+
+interface QuizScreenProps {
+  readonly title: string;
+  readonly finishLabel: string;
+  readonly items: readonly ExamQuestion[];
+  readonly quiz: Quiz;
+  readonly act: (action: QuizAction) => void;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+/** Shows a quiz's progress and its current question. */
+export function QuizScreen({ title, items, children, ...props }: QuizScreenProps) {
+  const { t } = useTranslation('study');
+  const { quiz } = props;
+  const question = gradeQuiz(quiz, items)[quiz.current];
+  const position = t('run.position', { number: quiz.current + 1, total: quiz.questions.length });
   return (
     <div className="app-screen">
       <main className="app-page study" id="main" tabIndex={-1}>
         <header className="study-progress">
-          <p className="app-eyebrow">{t(`${kind}.title`)}</p>
+          <p className="app-eyebrow">{title}</p>
           <p>{position}</p>
           <progress aria-label={position} value={quiz.submitted} max={quiz.questions.length} />
         </header>
-        {question && <QuizQuestion key={question.id} kind={kind} quiz={quiz} question={question} act={act} />}
+        {question && <QuizQuestion key={question.id} {...props} question={question} />}
         <div className="app-row">
-          <ActionButton onPress={() => (hasOpenQuestion ? setEnding(true) : act({ act: 'finish' }))}>
-            {t(`${kind}.end`)}
-          </ActionButton>
+          {children}
           <RouteButton route={PRACTICE_ROUTE} kind="quiet">
             {t('run.leave')}
           </RouteButton>
         </div>
-        {isEnding && (
-          <ConfirmDialog
-            title={t(`${kind}.endTitle`)}
-            body={t('run.endBody')}
-            confirm={t(`${kind}.end`)}
-            onCancel={() => setEnding(false)}
-            onConfirm={() => act({ act: 'finish' })}
-          />
-        )}
       </main>
     </div>
   );
 }
 
 function QuizQuestion(
-  props: Omit<QuizRunnerProps, 'stores'> & {
-    readonly question: GradedQuestion;
-    readonly act: (action: QuizAction) => void;
-  },
+  props: Pick<QuizScreenProps, 'finishLabel' | 'quiz' | 'act'> & { readonly question: GradedQuestion },
 ) {
   const { t } = useTranslation(['study', 'practice']);
-  const { kind, quiz, question, act } = props;
+  const { finishLabel, quiz, question, act } = props;
   const { item, answer, outcome } = question;
   const isGraded = quiz.current < countGradedQuestions(quiz);
-  const advanceKey = quiz.current + 1 < quiz.questions.length ? 'practice:next' : (`${kind}.finish` as const);
+  const advanceLabel = quiz.current + 1 < quiz.questions.length ? t('practice:next') : finishLabel;
   return (
     <QuestionForm
       name={t('review.question', { number: quiz.current + 1 })}
@@ -87,7 +112,7 @@ function QuizQuestion(
       answer={answer}
       isGraded={isGraded}
       feedback={quiz.feedback === 'each' ? t(feedbackKeys[outcome]) : null}
-      submitLabel={t(quiz.feedback === 'each' && !isGraded ? 'practice:answer' : advanceKey)}
+      submitLabel={quiz.feedback === 'each' && !isGraded ? t('practice:answer') : advanceLabel}
       onChoose={(chosen) => act({ act: 'choose', answer: chosen })}
       onSubmit={() => act({ act: isGraded ? 'next' : 'submit' })}
     >

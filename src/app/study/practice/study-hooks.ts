@@ -29,9 +29,10 @@ export function useObjectiveName(): (objective: string) => string {
 }
 
 /** Records that a question's answer key is on display, so that a prompt repeat earns no credit. */
-export function useRevealedKey({ history }: StudyStores, id: string, isRevealed: boolean): void {
+export function useRevealedKey(stores: StudyStores | null, id: string, isRevealed: boolean): void {
+  const history = stores?.history;
   useEffect(() => {
     const now = Date.now();
-    if (isRevealed) void history.change((before) => recordRevealedKeys(before, [id], now));
+    if (isRevealed) void history?.change((before) => recordRevealedKeys(before, [id], now));
   }, [history, id, isRevealed]);
 }

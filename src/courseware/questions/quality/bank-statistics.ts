@@ -1,8 +1,8 @@
-import type { QuestionBank, QuestionDefinition } from '#exam';
+import type { ExamQuestion, QuestionBank, QuestionDefinition } from '#exam';
 import { translatedLanguageIds } from '#i18n/languages';
 import { toExamQuestion } from '../read-question-bank.ts';
 import type { LocatedQuestion } from '../read-questions.ts';
-import { blindStrategies, getBlindChance, mean } from './blind-strategies.ts';
+import { blindStrategies, getBlindChance, mean, type Strategy } from './blind-strategies.ts';
 import { drawForms, findPassRequirement, getAverageOverlap, getPassChance } from './exam-statistics.ts';
 
 /** A measured share from 0 to 1, with the bound that the built-in question bank must meet. */
@@ -46,24 +46,47 @@ export function measureShares(questions: readonly LocatedQuestion[]): readonly S
   ];
 }
 
+const hasSingleAnswer = ({ kind }: ExamQuestion): boolean => kind === 'single' || kind === 'hotArea';
+
+const getBlindScore = (items: readonly ExamQuestion[], strategy: Strategy): number =>
+  Math.max(
+    ...translatedLanguageIds.map((language) =>
+      mean(items.map((item) => getBlindChance(item, strategy, language))),
+    ),
+  );
+
 /**
  * Measures the expected score of each blind strategy in the language in which it does best. The other question
  * types are much harder to guess, so single-answer questions are also measured on their own.
  */
 export function measureBlindScores(questions: readonly LocatedQuestion[]): readonly Statistic[] {
   const all = questions.map(toExamQuestion);
-  const groups = { all, 'single-answer': all.filter(({ kind }) => kind === 'single' || kind === 'hotArea') };
+  const groups = { all, 'single-answer': all.filter(hasSingleAnswer) };
   return Object.entries(groups).flatMap(([group, items]) =>
     Object.entries(blindStrategies).map(([name, strategy]) => ({
       name: `Blind score, ${group} questions: ${name}`,
-      value: Math.max(
-        ...translatedLanguageIds.map((language) =>
-          mean(items.map((item) => getBlindChance(item, strategy, language))),
-        ),
-      ),
+      value: getBlindScore(items, strategy),
       max: 0.3,
     })),
   );
+}
+
+/**
+ * Measures the blind strategies on a form of the pretest and posttest. None may beat chance by more than it
+ * does on the single-answer questions of the bank.
+ */
+export function measureParallelForm(
+  name: string,
+  form: readonly LocatedQuestion[],
+  bank: readonly LocatedQuestion[],
+): readonly Statistic[] {
+  const [items, reference] = [form.map(toExamQuestion), bank.map(toExamQuestion).filter(hasSingleAnswer)];
+  const chanceOn = (questions: readonly ExamQuestion[]) => getBlindScore(questions, () => 0);
+  return Object.entries(blindStrategies).map(([strategyName, strategy]) => ({
+    name: `Blind score, form ${name}: ${strategyName}`,
+    value: getBlindScore(items, strategy),
+    max: chanceOn(items) + Math.max(0, getBlindScore(reference, strategy) - chanceOn(reference)),
+  }));
 }
 
 /** Measures how much an exam's forms overlap, and how likely the best blind strategy is to pass. */
@@ -97,7 +120,8 @@ export function formatStatistics(statistics: readonly Statistic[]): readonly str
   const width = Math.max(...statistics.map(({ name }) => name.length));
   return statistics.map((statistic) => {
     const { name, value, min, max = 1 } = statistic;
-    const target = min === undefined ? `at most ${max * 100}%` : `at least ${min * 100}%`;
+    const target =
+      min === undefined ? `at most ${Number((max * 100).toFixed(1))}%` : `at least ${min * 100}%`;
     const figure = `${(value * 100).toFixed(1)}%`.padStart(8);
     return `${name.padEnd(width)}${figure}  (${target})${missesTarget(statistic) ? '  MISSED' : ''}`;
   });

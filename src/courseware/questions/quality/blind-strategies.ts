@@ -7,7 +7,7 @@ interface Cues {
 }
 
 /** Rates an option. A blind candidate picks the highest ratings and breaks ties at random. */
-type Strategy = (option: string, cues: Cues) => number;
+export type Strategy = (option: string, cues: Cues) => number;
 
 const ABSOLUTES =
   /\b(all|always|never|only|every|any|none|cannot|alle[nmrs]?|immer|nie(mals)?|nur|jede[nmrs]?|ausschließlich)\b/i;

@@ -58,6 +58,7 @@ export function ActivitySettingsDialog(props: {
     readonly name: string;
     readonly kind: ActivityKind;
     readonly settings: ActivitySettings;
+    readonly assessment?: 'pretest' | 'posttest';
   };
   /** Whether the course exists. A plan has no due dates, and only a plan can change a quiz's time limit. */
   readonly isInCourse: boolean;
@@ -65,7 +66,7 @@ export function ActivitySettingsDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('courses');
-  const { name, kind, settings } = props.activity;
+  const { name, kind, settings, assessment } = props.activity;
   const options = optionsByLayout[getLabActivity(props.activity).layout];
   const { day, start, minutes, dueAt } = settings;
   const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
@@ -109,6 +110,7 @@ export function ActivitySettingsDialog(props: {
         min={0}
         max={MAX_WEIGHT}
         step="any"
+        readOnly={assessment !== undefined}
         defaultValue={settings.weight ?? (settings.teams ? 0 : DEFAULT_WEIGHT)}
       />
       {props.isInCourse && (
@@ -120,7 +122,7 @@ export function ActivitySettingsDialog(props: {
           defaultValue={due}
         />
       )}
-      {isQuiz && <QuizReviewField review={settings.review} />}
+      {isQuiz && assessment !== 'pretest' && <QuizReviewField review={settings.review} />}
       {kind === 'lab' && <LabFields settings={settings} options={options} />}
     </ApiFormDialog>
   );

@@ -8,6 +8,7 @@ import { MoreMenu } from '../more-menu.tsx';
 import { formatCsv } from '../spreadsheet/csv.ts';
 import { useResultExport } from '../use-result-export.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
+import { GainSection } from './gain-section.tsx';
 import {
   countPendingResults,
   createGradebookWorkbook,
@@ -59,6 +60,7 @@ export function GradesPage({ gradebook, send }: CoursePageProps) {
       {!course?.isLms && <OpenLabsNotice gradebook={gradebook} send={send} />}
       <GradebookTable courseId={id} activities={gradebook.activities} rows={gradebook.rows} send={send} />
       <p className="class-quiet">{t(course?.gradingVersion === 2 ? about : 'gradebook.totalHint')}</p>
+      {gradebook.activities.some(({ assessment }) => assessment) && <GainSection gradebook={gradebook} />}
       <ReviewSection gradebook={gradebook} />
     </>
   );

@@ -7,15 +7,18 @@ import {
   MAX_COURSE_ACTIVITIES,
   type PlannedActivity,
 } from '#classroom';
+import { FORM_LENGTH } from '#exam';
 import { err, ok } from '#kernel';
 import { toYearLevelId } from '#session';
 import { Card } from '../../../shell/controls/card.tsx';
+import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { ActivityItem, RowButton } from '../../trainee/activity-item.tsx';
 import { describeOrderProblem, listSettingTexts, withNames } from '../../trainee/activity-text.ts';
 import { useLevelChoices } from '../level-choices.ts';
 import { formatYearDesign } from '../year-results.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
 import { AddActivityButtons } from './add-activity.tsx';
+import { addToPlan, isAssessment, planAssessments } from './plan-assessments.ts';
 
 interface PlanEditorProps {
   readonly catalog: CourseCatalog;
@@ -43,6 +46,7 @@ function useRows({ catalog, activities }: PlanEditorProps) {
           ...row,
           kind: 'quiz',
           levelId: planned.quiz,
+          ...(planned.assessment && { assessment: planned.assessment, settings: { ...planned, weight: 0 } }),
           facts: [t('facts.questions', { count: planned.questions })],
         } as const;
       if ('exam' in planned) {
@@ -81,7 +85,7 @@ function useRows({ catalog, activities }: PlanEditorProps) {
 
 /** Lets the instructor add, configure, reorder and remove the activities in a plan. */
 export function PlanEditor(props: PlanEditorProps) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'assessment']);
   const { catalog, activities, onChange } = props;
   const rows = useRows(props);
   const [editing, setEditing] = useState(-1);
@@ -89,7 +93,7 @@ export function PlanEditor(props: PlanEditorProps) {
   const add = async (added: readonly PlannedActivity[]) =>
     activities.length + added.length > MAX_COURSE_ACTIVITIES
       ? err({ code: 'tooManyActivities', detail: MAX_COURSE_ACTIVITIES })
-      : ok(onChange([...activities, ...added]));
+      : ok(onChange(addToPlan(activities, added)));
   const save = async (planned: PlannedActivity, settings: ActivitySettings) => {
     const updated = { ...planned, ...settings } as PlannedActivity;
     keys.set(updated, keyOf(planned));
@@ -101,6 +105,21 @@ export function PlanEditor(props: PlanEditorProps) {
         <Card as="p" className="class-empty">
           {t('plan.empty')}
         </Card>
+      )}
+      {rows.length > 0 && (
+        <CheckboxField
+          checked={activities.some(isAssessment)}
+          onChange={(isIncluded) =>
+            isIncluded
+              ? void add(planAssessments())
+              : onChange(activities.filter((one) => !isAssessment(one)))
+          }
+        >
+          {t('assessment:plan.include')}
+        </CheckboxField>
+      )}
+      {activities.some(isAssessment) && (
+        <p className="class-quiet">{t('assessment:plan.about', { questions: FORM_LENGTH })}</p>
       )}
       <ol className="course-activities" aria-label={t('activities.title')}>
         {rows.map(({ planned, name, settings, facts }, index) => {

@@ -2,6 +2,7 @@ import { moduleIndex } from 'virtual:learning-path';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ACTIVITY_MINUTES, type CourseCatalog, MAX_QUIZ_QUESTIONS, questionSources } from '#classroom';
+import { FORM_LENGTH } from '#exam';
 import { selectTranslation } from '#i18n';
 import type { Route } from '../../../platform/routes/route.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
@@ -12,6 +13,7 @@ import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 import { ChoiceRow } from './choice-row.tsx';
+import { planAssessments } from './plan-assessments.ts';
 
 /** A quiz draws from the topics of one question source, from a module, or from individual custom questions. */
 const MODES = [...questionSources, 'module', 'individual'] as const;
@@ -49,8 +51,27 @@ function useChoices(
     .filter(({ count }) => count > 0);
 }
 
-export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
-  const { t, i18n } = useTranslation(['courses', 'exam-session']);
+/** Adds a quiz, or the pretest and posttest, which have nothing to choose. */
+export function QuizDialog(props: AddDialogProps) {
+  const { t } = useTranslation('assessment');
+  const [isAssessment, setAssessment] = useState(false);
+  if (!isAssessment) return <QuestionChoiceDialog {...props} onAssessment={() => setAssessment(true)} />;
+  return (
+    <ApiFormDialog
+      title={t('title')}
+      submitLabel={t('plan.add')}
+      onSubmit={() => props.onAdd(planAssessments())}
+      onClose={props.onClose}
+    >
+      <p>{t('plan.about', { questions: FORM_LENGTH })}</p>
+      <p>{t('plan.position')}</p>
+    </ApiFormDialog>
+  );
+}
+
+function QuestionChoiceDialog(props: AddDialogProps & { readonly onAssessment: () => void }) {
+  const { catalog, onAdd, onClose, onAssessment } = props;
+  const { t, i18n } = useTranslation(['courses', 'exam-session', 'assessment']);
   const [mode, setMode] = useState<Mode>('builtIn');
   const [typed, setTyped] = useState<string | null>(null);
   const [moduleId, setModuleId] = useState(moduleIndex[0]?.id ?? '');
@@ -147,6 +168,11 @@ export function QuizDialog({ catalog, onAdd, onClose }: AddDialogProps) {
           </ChoiceRow>
         ))}
       </FieldGroup>
+      <div className="class-tools">
+        <ActionButton size="small" onPress={onAssessment}>
+          {t('assessment:plan.instead')}
+        </ActionButton>
+      </div>
     </ApiFormDialog>
   );
 }

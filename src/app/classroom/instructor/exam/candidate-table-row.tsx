@@ -3,6 +3,7 @@ import type { CandidateRow } from '#exam';
 import { getCandidateStatus } from '#exam';
 import { formatClock } from '#i18n';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
+import { formatAssessmentScore } from '../../../study/exam/exam-summary.ts';
 
 /** Shows a candidate's status and the actions that the instructor can take. */
 export function CandidateTableRow(props: {
@@ -10,6 +11,8 @@ export function CandidateTableRow(props: {
   /** The server's wall-clock time in ms. */
   readonly clock: number;
   readonly paperHref: string;
+  /** A pretest or posttest has no passing score. */
+  readonly isAssessment: boolean;
   readonly onLate: () => void;
   readonly onExtraTime: () => void;
   readonly onRemove: () => void;
@@ -19,6 +22,10 @@ export function CandidateTableRow(props: {
   const { now, attempt, done, tasks, points, isPassed } = candidate;
   const name =
     attempt === undefined ? candidate.name : t('exam-session:attempt.of', { name: candidate.name, attempt });
+  const formatResult = (points: number) =>
+    props.isAssessment
+      ? formatAssessmentScore(points)
+      : t(isPassed ? 'exam.passed' : 'exam.failed', { points });
   const state = getCandidateStatus(candidate, clock);
   const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
     <ActionButton size="small" kind={kind} aria-label={`${text}: ${name}`} onPress={onClick}>
@@ -39,9 +46,7 @@ export function CandidateTableRow(props: {
       <td className="desk-number">
         {now.extraMinutes === 0 ? '–' : t('exam.plus', { minutes: now.extraMinutes })}
       </td>
-      <td className="desk-number">
-        {points === null ? '–' : t(isPassed ? 'exam.passed' : 'exam.failed', { points })}
-      </td>
+      <td className="desk-number">{points === null ? '–' : formatResult(points)}</td>
       <td>
         <div className="app-row">
           {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}

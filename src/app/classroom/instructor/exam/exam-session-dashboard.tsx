@@ -32,7 +32,7 @@ const ExamReports = lazyView(async () => (await import('./exam-reports.tsx')).Ex
 
 /** The instructor's page for an exam session, with the join details and the status of every candidate. */
 export function ExamSessionDashboard({ classId }: { readonly classId: string }) {
-  const { t } = useTranslation(['class', 'exam-session']);
+  const { t } = useTranslation(['class', 'exam-session', 'assessment']);
   const { overview, problem, request, act } = useExamSession(classId);
   const page = useExamSubpage();
   if (overview === undefined && problem === null) return <LoadingScreen />;
@@ -62,7 +62,10 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         {course === undefined && <UndeliveredGradesNotice classId={classId} />}
         <SessionDetails overview={overview} />
         <SessionControls {...session} act={act} />
-        {overview.isReviewHeld && (
+        {facts.exam.assessment === 'pretest' && (
+          <p className="class-quiet">{t('assessment:class.reviewHeld')}</p>
+        )}
+        {overview.isReviewHeld && facts.exam.assessment !== 'pretest' && (
           <ReleaseAnswerReviewButton
             overview={overview}
             onRelease={() => act(examRoutes.releaseReview({ id: classId }))}
@@ -197,6 +200,7 @@ function Candidates(props: {
               key={one.id}
               candidate={one}
               clock={overview.clock}
+              isAssessment={overview.facts.exam.assessment !== undefined}
               paperHref={hrefOfExamPage(classId, { paper: one.id })}
               onLate={() => act(examRoutes.acceptLateWork({ id: one.id }))}
               onExtraTime={() => setDialog({ what: 'extra', of: one })}

@@ -3,7 +3,7 @@ import { examRoutes } from '#api';
 import { type CandidatePaperReview, type ExamTask, isCorrectAnswer, isWorking } from '#exam';
 import { Card } from '../../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
-import { useDateTimeFormatter } from '../../../study/exam/exam-summary.ts';
+import { formatAssessmentScore, useDateTimeFormatter } from '../../../study/exam/exam-summary.ts';
 import { QuestionView } from '../../../study/questions/question.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
@@ -44,15 +44,18 @@ function PaperStatus({ paper }: { readonly paper: CandidatePaperReview }) {
   const { t } = useTranslation(['exam-session', 'class']);
   const formatTime = useDateTimeFormatter();
   const { now, score } = paper;
+  const isAssessment = paper.items.some(({ form }) => form !== undefined);
   const progress = isWorking(paper) ? 'working' : now.begunAt === null ? 'notStarted' : 'ungraded';
   return (
-    <Card className="exam-result" data-passed={score?.isPassed}>
+    <Card className="exam-result" data-passed={isAssessment ? undefined : score?.isPassed}>
       <p role="status">
         {score === null ? (
           t(`paper.${progress}`, { time: formatTime(now.clock) })
         ) : (
           <strong>
-            {t(score.isPassed ? 'class:certificate.passed' : 'class:certificate.failed', score)}
+            {isAssessment
+              ? formatAssessmentScore(score.points)
+              : t(score.isPassed ? 'class:certificate.passed' : 'class:certificate.failed', score)}
           </strong>
         )}
       </p>
