@@ -1,11 +1,13 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listObjectiveCaseStudyIds, type QuestionDefinition } from '#exam';
+import { formNames, listObjectiveCaseStudyIds, type QuestionDefinition } from '#exam';
 import { contentLanguageIds } from '#i18n/languages';
 import { checkQuestion } from '../../../src/courseware/questions/check-question.ts';
+import { getFormFile, listModuleObjectives } from '../../../src/courseware/questions/parallel-forms.ts';
 import {
   measureBlindScores,
   measureExams,
+  measureParallelForm,
   measureShares,
   missesTarget,
 } from '../../../src/courseware/questions/quality/bank-statistics.ts';
@@ -20,6 +22,7 @@ import {
 import {
   listBuiltInQuestionFiles,
   listRetiredQuestionFiles,
+  readQuestionFile,
 } from '../../../src/courseware/questions/read-questions.ts';
 import { findAnswerKeyErrors } from '../../../src/courseware/questions/validate-question.ts';
 import { sample } from '../../support/sample.ts';
@@ -109,6 +112,16 @@ describe('built-in questions', () => {
     const covered = new Set(allQuestions.map(({ item }) => item.objective));
     expect(bank.objectives.filter(({ id }) => !covered.has(id))).toEqual([]);
   });
+});
+
+it.each(formNames)('parallel form %s passes validation, and is no easier to guess than the bank', (name) => {
+  const file = readQuestionFile(getFormFile(name), listModuleObjectives());
+  const form = file.ok ? file.value : expect.fail();
+  for (const question of form)
+    expect(checkQuestion(question, 'parallelForm')).toMatchObject({
+      value: { keyErrors: [], qualityErrors: [] },
+    });
+  expect(measureParallelForm(name, form, allQuestions).filter(missesTarget)).toEqual([]);
 });
 
 /** Returns a copy of the question in which an incorrect option is marked correct. */

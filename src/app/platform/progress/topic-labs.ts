@@ -6,6 +6,7 @@ import type { ExamQuestion } from '#exam';
  * teaches it, in which case only the page is recommended.
  */
 export const LABS_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
+  cluster: ['00-first-five-minutes'],
   // Hardware and installation
   requirements: ['10-first-installation'],
   hardware: ['09-from-the-catalogue', '02-two-of-everything'],
