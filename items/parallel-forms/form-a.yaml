@@ -458,8 +458,8 @@ items:
     text:
       en:
         question: >-
-          The Orders group has five resources. Name depends on Address. Database depends on Disk and Name, and
-          Reports depends on Database.
+          The Orders group has five resources. Network Name depends on IP Address. Database depends on Disk
+          and Network Name, and Reports depends on Database.
 
           You take Disk offline. Which other resources go offline?
         exhibit: Both nodes are up. The Orders group and its five resources are online on NODE1.
@@ -467,16 +467,16 @@ items:
           none: The others keep running.
           direct: Database
           chain: Database and Reports
-          group: Database, Reports, Name and Address
+          group: Database, Reports, Network Name and IP Address
         why:
           none: Database cannot stay online without Disk.
           direct: Reports depends on Database, so it also goes offline.
           chain: Every resource that depends on Disk, directly or indirectly, goes offline first.
-          group: Name and Address do not depend on Disk, so they stay online.
+          group: Network Name and IP Address do not depend on Disk, so they stay online.
       de:
         question: >-
-          Die Gruppe Orders hat fünf Ressourcen. Name hängt von Address ab. Database hängt von Disk und Name
-          ab, und Reports hängt von Database ab.
+          Die Gruppe Orders hat fünf Ressourcen. Netzwerkname hängt von IP-Adresse ab. Database hängt von Disk
+          und Netzwerkname ab, und Reports hängt von Database ab.
 
           Sie schalten Disk offline. Welche weiteren Ressourcen gehen offline?
         exhibit: >-
@@ -485,12 +485,12 @@ items:
           none: Die übrigen Ressourcen laufen weiter.
           direct: Database
           chain: Database und Reports
-          group: Database, Reports, Name und Address
+          group: Database, Reports, Netzwerkname und IP-Adresse
         why:
           none: Database kann ohne Disk nicht online bleiben.
           direct: Reports hängt von Database ab und geht deshalb ebenfalls offline.
           chain: Zuerst gehen alle Ressourcen offline, die direkt oder indirekt von Disk abhängen.
-          group: Name und Address hängen nicht von Disk ab und bleiben online.
+          group: Netzwerkname und IP-Adresse hängen nicht von Disk ab und bleiben online.
 
   - id: form-a-failover-unit
     objective: cluster-service

@@ -456,39 +456,39 @@ items:
     text:
       en:
         question: >-
-          The Intranet group has five resources. Name depends on Address. Website depends on Disk and Name,
-          and Search depends on Website.
+          The Intranet group has five resources. Network Name depends on IP Address. Website depends on Disk
+          and Network Name, and Search depends on Website.
 
-          You take Name offline. Which other resources go offline?
+          You take Network Name offline. Which other resources go offline?
         exhibit: Both nodes are up. The Intranet group and its five resources are online on NODE2.
         options:
           none: The others keep running.
           direct: Website
           chain: Website and Search
-          group: Website, Search, Disk and Address
+          group: Website, Search, Disk and IP Address
         why:
-          none: Website cannot stay online without Name.
+          none: Website cannot stay online without Network Name.
           direct: Search depends on Website, so it also goes offline.
-          chain: Every resource that depends on Name, directly or indirectly, goes offline first.
-          group: Disk and Address do not depend on Name, so they stay online.
+          chain: Every resource that depends on Network Name, directly or indirectly, goes offline first.
+          group: Disk and IP Address do not depend on Network Name, so they stay online.
       de:
         question: >-
-          Die Gruppe Intranet hat fünf Ressourcen. Name hängt von Address ab. Website hängt von Disk und Name
-          ab, und Search hängt von Website ab.
+          Die Gruppe Intranet hat fünf Ressourcen. Netzwerkname hängt von IP-Adresse ab. Website hängt von
+          Disk und Netzwerkname ab, und Search hängt von Website ab.
 
-          Sie schalten Name offline. Welche weiteren Ressourcen gehen offline?
+          Sie schalten Netzwerkname offline. Welche weiteren Ressourcen gehen offline?
         exhibit: >-
           Beide Knoten sind in Betrieb. Die Gruppe Intranet ist mit ihren fünf Ressourcen auf NODE2 online.
         options:
           none: Die übrigen Ressourcen laufen weiter.
           direct: Website
           chain: Website und Search
-          group: Website, Search, Disk und Address
+          group: Website, Search, Disk und IP-Adresse
         why:
-          none: Website kann ohne Name nicht online bleiben.
+          none: Website kann ohne Netzwerkname nicht online bleiben.
           direct: Search hängt von Website ab und geht deshalb ebenfalls offline.
-          chain: Zuerst gehen alle Ressourcen offline, die direkt oder indirekt von Name abhängen.
-          group: Disk und Address hängen nicht von Name ab und bleiben online.
+          chain: Zuerst gehen alle Ressourcen offline, die direkt oder indirekt von Netzwerkname abhängen.
+          group: Disk und IP-Adresse hängen nicht von Netzwerkname ab und bleiben online.
 
   - id: form-b-failover-unit
     objective: cluster-service

@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { type CourseTestResults, type Gain, measureGain, type TestResults } from '#exam';
-import { formatPercent, i18n, selectTranslation } from '#i18n';
+import { i18n, selectTranslation } from '#i18n';
 import { Card } from '../../shell/controls/card.tsx';
 import './gain-table.css';
 
 export const formatScore = (percent: number | null): string =>
-  percent === null ? '–' : formatPercent(percent / 100, 0);
+  percent === null ? '–' : new Intl.NumberFormat(i18n.language, { style: 'percent' }).format(percent / 100);
 
 export const formatGain = (points: number | null): string =>
   points === null

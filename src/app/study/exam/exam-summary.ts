@@ -10,7 +10,7 @@ export function useDateTimeFormatter(): (at: number) => string {
 
 /** Formats the points of a pretest or posttest, which has no passing score, as the share of correct answers. */
 export const formatAssessmentScore = (points: number): string =>
-  translate('assessment:score', { percent: formatPercent(points / 1000, 0) });
+  translate('assessment:score', { percent: formatPercent(points / 1000, 1) });
 
 /** The texts that name the activity. Each has a counterpart under `quiz`. */
 type ActivityTextKey =
