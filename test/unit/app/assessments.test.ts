@@ -6,7 +6,7 @@ import {
   applyTestAction,
   gradeTests,
   startNextTest,
-} from '../../../src/app/study/assessment/solo-assessments.ts';
+} from '../../../src/app/study/practice/solo-assessments.ts';
 import { readParallelForms } from '../../../src/courseware/questions/parallel-forms.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 

@@ -22,9 +22,7 @@ const PerformanceTasksScreen = lazyView(
   async () => (await import('../performance-tasks/performance-tasks-screen.tsx')).PerformanceTasksScreen,
 );
 
-const AssessmentPage = lazyView(
-  async () => (await import('../assessment/assessment-page.tsx')).AssessmentPage,
-);
+const AssessmentPage = lazyView(async () => (await import('./assessment-page.tsx')).AssessmentPage);
 
 /** Routes to the practice questions, a study page, the performance tasks or an exam. */
 export function PracticeScreen({ path }: { readonly path: readonly string[] }) {

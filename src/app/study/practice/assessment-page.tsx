@@ -19,12 +19,12 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { AnswerList } from '../practice/quiz-review.tsx';
-import { QuizScreen } from '../practice/quiz-runner.tsx';
-import { RouteButton, StudyPage } from '../practice/study-page.tsx';
-import { gradeQuiz } from '../practice/study-plan.ts';
-import { TopicGainTable } from './gain-table.tsx';
+import { TopicGainTable } from '../assessment/gain-table.tsx';
+import { AnswerList } from './quiz-review.tsx';
+import { QuizScreen } from './quiz-runner.tsx';
 import { applyTestAction, gradeTests, startNextTest } from './solo-assessments.ts';
+import { RouteButton, StudyPage } from './study-page.tsx';
+import { gradeQuiz } from './study-plan.ts';
 
 /** The first failover and the introduction that explains it, after which the pretest is still on time. */
 const OPENING_STEPS = 2;
