@@ -199,6 +199,9 @@ export const courseReviewSchema = readonlyObject({
       participants: z.number(),
     }),
   ),
+  /** The number of `trainees` who have each finding in a lab. It is incomplete while `pendingRuns` is above 0. */
+  findings: readonlyArray(readonlyObject({ activity: z.string(), id: z.string(), trainees: z.number() })),
+  pendingRuns: z.number(),
   /** The percentage of correct answers to the quiz and exam questions on each objective. */
   topics: readonlyArray(
     readonlyObject({

@@ -24,6 +24,12 @@ export {
 } from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
 export {
+  type ClassFindings,
+  classFindingsSchema,
+  type ReportedFinding,
+  type ReviewedRun,
+} from './class-findings.ts';
+export {
   type ActivitySchedule,
   type ClassRecord,
   type ClassSettings,

@@ -42,6 +42,7 @@ import type { StallMonitor } from './stall-monitor.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { addLineupRoutes } from './team/lineup-routes.ts';
 import { addTeamRoutes } from './team/team-routes.ts';
+import { AttemptAnalyzer } from './verifier/attempt-analyzer.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 import { addPollRoutes } from './votes/poll-routes.ts';
 
@@ -100,7 +101,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     else socket.destroy();
   });
 
-  const cleaning = await startCleanup(app, store, attempts);
+  const cleaning = await startCleanup(app, services);
 
   return {
     app,
@@ -113,6 +114,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       await stopLti?.();
       await app.close();
       await attempts.close();
+      await services.analyzer.close();
       await verifier.close();
       await store.database.close();
     },
@@ -127,6 +129,7 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
   return {
     store,
     attempts,
+    analyzer: new AttemptAnalyzer(store, verifier.createBackgroundProcess(), log),
     exams,
     examSource,
     levels,
@@ -177,9 +180,10 @@ async function addApiRoutes(
 }
 
 /** Deletes expired data now and then periodically. Returns the timer. */
-async function startCleanup({ log }: FastifyInstance, store: ClassStore, attempts: AttemptVerifier) {
+async function startCleanup({ log }: FastifyInstance, { store, attempts, analyzer }: ServerServices) {
   const cleanUp = async () => {
     attempts.evictIdle();
+    analyzer.evictIdle();
     await store
       .removeOldClasses(Date.now())
       .catch((error: unknown) => log.error({ err: error }, 'Expired classes could not be deleted'));

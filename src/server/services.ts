@@ -8,12 +8,14 @@ import type { SigningKey } from './exam/signing.ts';
 import type { LevelProvider } from './level-provider.ts';
 import type { ClassOverviewService } from './overview.ts';
 import type { ClassStore } from './store/class-store.ts';
+import type { AttemptAnalyzer } from './verifier/attempt-analyzer.ts';
 
 /** The components that the server's routes share. */
 export interface ServerServices {
   readonly store: ClassStore;
   readonly accounts: InstructorAccounts;
   readonly attempts: AttemptVerifier;
+  readonly analyzer: AttemptAnalyzer;
   readonly overview: ClassOverviewService;
   readonly courses: CourseService;
   readonly exams: HostedExamService;

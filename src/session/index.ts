@@ -107,6 +107,7 @@ export { listFindings, reviewActions } from './findings/list-findings.ts';
 export { type Fix, getWorldAt, listFixes } from './findings/list-fixes.ts';
 export { locateCause, locateFinding, locateProblem, type Place } from './findings/locate-finding.ts';
 export { listAvoidableOutages } from './findings/lost-time.ts';
+export { listFindingsAsItStands } from './findings-as-it-stands.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
 export {

@@ -139,7 +139,7 @@ it('every page and export of a course states the same results, or that they are 
   expect(pendingStatements).toBeGreaterThan(0);
 });
 
-it('the topics to revisit count the members of a team, and leave out a lab that nobody started', async () => {
+it('the course review counts the members of a team, and leaves out a lab that nobody started', async () => {
   const model = await CourseModel.create(server, instructor.client);
   await model.apply({ kind: 'work', who: 'Anna', lab: SOLO, until: 'briefing' });
   await model.apply({ kind: 'close', lab: SOLO });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClassRecord, CourseReview, Gradebook } from '#classroom';
+import type { ClassFindings, ClassRecord, CourseReview, Gradebook } from '#classroom';
 import { Instructor, listGrades } from '../support/class/archive-client.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import type { InstructorClient } from '../support/class/instructor-client.ts';
@@ -22,7 +22,7 @@ const POLLING = { timeout: 60_000 };
 const readCourses = ({ release }: Upgrade) => readJsonFixture<CourseFixture>(`${release}/courses.json`);
 
 /** Corrects a review from release 2261d448, which counted a team as one trainee. */
-function withTeamMembers({ mistakes, topics }: CourseReview, { activities }: Gradebook): CourseReview {
+function withTeamMembers({ mistakes, topics }: CourseReview, { activities }: Gradebook) {
   const corrected = mistakes.map((one) => {
     const size = activities.find(({ id }) => id === one.activity)?.settings.teams ?? 1;
     return { ...one, trainees: one.trainees * size, participants: one.participants * size };
@@ -74,6 +74,21 @@ export function checkCourseResults(upgrade: Upgrade): void {
           ? withTeamMembers(response as CourseReview, gradebook)
           : response,
       );
+  });
+
+  it('lists the findings of the recorded runs, and changes no grade by doing so', async () => {
+    const read = <T>(path: string) =>
+      upgrade.server.instructor.request<T>('GET', `trainer/classes/${course.id}/${path}`);
+    await expect.poll(() => read('findings'), POLLING).toMatchObject({ pending: 0, failed: 0 });
+    const runs = (await read<ClassFindings>('findings')).labs.flatMap((lab) => lab.runs);
+    expect(runs).toContainEqual(
+      expect.objectContaining({
+        trainees: ['Anna'],
+        isCompleted: false,
+        findings: expect.arrayContaining([expect.objectContaining({ id: expect.any(String) })]),
+      }),
+    );
+    expect(listGrades(await read('gradebook'))).toEqual(listGrades(gradebook));
   });
 
   it('loads the course archive with the same grades', async () => {

@@ -3,6 +3,7 @@ import {
   ARCHIVE_LIMITS_MB,
   BYTES_PER_MB,
   changeImpactSchema,
+  classFindingsSchema,
   classLockRequestSchema,
   classRecordSchema,
   courseActivitySchema,
@@ -44,6 +45,7 @@ export const classRoutes = {
   setRetention: route('POST', '/class/trainer/classes/:id/retention', { body: retentionRequestSchema }),
   markWarned: route('POST', '/class/trainer/classes/:id/warned'),
   getGradebook: route('GET', '/class/trainer/classes/:id/gradebook', { response: gradebookSchema }),
+  getFindings: route('GET', '/class/trainer/classes/:id/findings', { response: classFindingsSchema }),
   previewImpact: route('POST', '/class/trainer/classes/:id/impact', {
     body: proposedChangeSchema,
     response: changeImpactSchema,

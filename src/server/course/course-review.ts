@@ -1,19 +1,21 @@
 import {
   type AttemptMistake,
+  type ClassFindings,
   type CourseReview,
   type GradebookCell,
   getLevelStorageKey,
   hasStartedInTime,
   isFinishedAttempt,
 } from '#classroom';
-import { isCorrectAnswer } from '#exam';
 import { toPlainText } from '#kernel';
 import type { LevelText } from '#levels';
 import { fillRunPlaceholders } from '#session';
 import type { Course, Lab } from '../class-kinds.ts';
 import type { ServerServices } from '../services.ts';
+import { buildClassFindings } from './class-findings.ts';
 import { loadActivities } from './course-record.ts';
 import { buildGradebook } from './gradebook.ts';
+import { readAnswers } from './read-answers.ts';
 
 type Topic = { readonly titles: Readonly<Record<string, string>>; correct: number; answers: number };
 
@@ -32,8 +34,11 @@ export async function buildCourseReview(services: ServerServices, course: Course
     mistakes.push(...(await countMistakes(services, lab, started)));
   }
   for (const { id, kind } of all) if (kind !== 'lab') await countAnswers(services, id, topics);
+  const { labs: reviewed, pending } = await buildClassFindings(services, course);
   return {
     mistakes: mistakes.sort((a, b) => b.trainees - a.trainees),
+    findings: reviewed.flatMap(countFindings).sort((a, b) => b.trainees - a.trainees),
+    pendingRuns: pending,
     topics: [...topics]
       .map(([id, { titles, correct, answers }]) => ({
         id,
@@ -43,6 +48,13 @@ export async function buildCourseReview(services: ServerServices, course: Course
       }))
       .sort((a, b) => a.percent - b.percent),
   };
+}
+
+function countFindings({ activity, runs }: ClassFindings['labs'][number]): CourseReview['findings'] {
+  const names = new Map<string, Set<string>>();
+  for (const { findings, trainees } of runs)
+    for (const { id } of findings ?? []) names.set(id, new Set([...(names.get(id) ?? []), ...trainees]));
+  return [...names].map(([id, { size }]) => ({ activity, id, trainees: size }));
 }
 
 /** @param records one cell for each trainee who started the lab, so a team counts once for each member */
@@ -81,25 +93,12 @@ export function nameSubject({ kind, id }: AttemptMistake, { objectives, causes, 
   return toPlainText(fillRunPlaceholders(text ?? id, null));
 }
 
-/** Adds the answers in a quiz or exam to `topics`. Withdrawn questions are skipped. */
-async function countAnswers(
-  { store, exams, grader }: ServerServices,
-  classId: string,
-  topics: Map<string, Topic>,
-) {
-  const { stock } = await exams.getContent(classId);
-  const withdrawn = new Set((await exams.store.withdrawn(classId)).map(({ task }) => task));
-  const questions = new Map(
-    stock.items.filter(({ id }) => !withdrawn.has(id)).map((item) => [item.id, item]),
-  );
-  for (const seat of await store.seatsOf(classId))
-    for (const task of (await grader.gradingOf(seat)).result?.evidence.sitting.tasks ?? []) {
-      const question = questions.get(task.id);
-      if (task.kind !== 'item' || question === undefined) continue;
-      const titles = stock.objectives.find(({ id }) => id === task.objective)?.text ?? {};
-      const topic = topics.get(task.objective) ?? { titles, correct: 0, answers: 0 };
-      topics.set(task.objective, topic);
-      topic.answers += 1;
-      topic.correct += Number(isCorrectAnswer(question, task.answer));
-    }
+/** Adds the answers in a quiz or exam to `topics`. */
+async function countAnswers(services: ServerServices, classId: string, topics: Map<string, Topic>) {
+  for (const { objective, objectiveTitles: titles, isCorrect } of await readAnswers(services, classId)) {
+    const topic = topics.get(objective) ?? { titles, correct: 0, answers: 0 };
+    topics.set(objective, topic);
+    topic.answers += 1;
+    topic.correct += Number(isCorrect);
+  }
 }

@@ -14,6 +14,7 @@ import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { isAwaitedByTeam } from '../team/team-seats.ts';
 import { castVote, findBallot } from '../votes/ballots.ts';
+import { buildClassFindings } from './class-findings.ts';
 import { buildCourseReview } from './course-review.ts';
 import { exportPlan } from './export-plan.ts';
 import { buildCourseProgress, buildGradebook } from './gradebook.ts';
@@ -49,6 +50,12 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
     },
     sendGradebook,
   );
+
+  addRoute(app, classRoutes.getFindings, async ({ params }) => {
+    const found = await store.classBy('id', params.id);
+    if (found === null) throw new HttpError(404, 'noClass');
+    return buildClassFindings(services, found);
+  });
 
   addRoute(app, courseRoutes.getReview, async ({ params }) =>
     buildCourseReview(services, await courses.get(params.id)),

@@ -2,6 +2,7 @@ import type { Design } from '#domain';
 import type { LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { evaluateDesign } from '#session';
+import { type AnalysisRequest, analyzeAttempt } from './analyze-attempt.ts';
 import { buildOwnYear, type OwnYearRequest } from './build-own-year.ts';
 import { replayExamLab } from './replay-exam-lab.ts';
 import type { LogUpdate, RunVerifier } from './run-verifier.ts';
@@ -13,6 +14,7 @@ export type VerifierRequest =
   | { readonly t: 'initialFaults'; readonly level: CompiledLevel; readonly seed: number }
   | { readonly t: 'design'; readonly level: CompiledLevel; readonly design: Design }
   | ({ readonly t: 'ownYear' } & OwnYearRequest)
+  | ({ readonly t: 'analyze' } & AnalysisRequest)
   | { readonly t: 'forget'; readonly key: string }
   | {
       readonly t: 'room';
@@ -38,6 +40,8 @@ export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRe
       return evaluateDesign(request.level, request.design).scores;
     case 'ownYear':
       return buildOwnYear(request);
+    case 'analyze':
+      return analyzeAttempt(request);
     case 'forget':
       return verifier.forget(request.key);
     case 'room':

@@ -2,6 +2,7 @@ import type {
   ActivityState,
   ActivityUpdate,
   ChangeImpact,
+  ClassFindings,
   ClassRecord,
   CourseProgress,
   CourseReview,
@@ -50,6 +51,14 @@ export class CourseClient {
 
   review(): Promise<CourseReview> {
     return this.instructor.request('GET', `${this.path}/review`);
+  }
+
+  /** Waits until every run has been analyzed. */
+  async findings(id = this.record.id): Promise<ClassFindings> {
+    for (;;) {
+      const findings = await this.instructor.request<ClassFindings>('GET', `trainer/classes/${id}/findings`);
+      if (findings.pending === 0) return findings;
+    }
   }
 
   update(index: number, update: ActivityUpdate): Promise<unknown> {

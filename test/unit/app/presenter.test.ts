@@ -1,8 +1,15 @@
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type CourseActivity, type Gradebook, getDeskProgress, pollSchema } from '#classroom';
+import {
+  type CourseActivity,
+  type Gradebook,
+  getDeskProgress,
+  pollSchema,
+  type ReviewedRun,
+} from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
 import { createSession, type Session } from '#session';
+import { listCommonFindings } from '../../../src/app/classroom/instructor/findings/common-findings.ts';
 import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
 import {
   listDebriefContents,
@@ -145,7 +152,6 @@ describe('the slides of a case', () => {
     endMs: 1,
     lostUserMs: 0,
     outages: [],
-    causes: [],
   });
   const solved = toRun('solved', play(createSession({ level, seed: 1 }), solutionOf(level, 1)));
   const idle = toRun('idle', createSession({ level, seed: 1 }));
@@ -157,7 +163,7 @@ describe('the slides of a case', () => {
 
   it('show only the cause that occurred, followed by the diagnoses, timelines and questions', () => {
     const runs = [idle, solved];
-    const contents = listDebriefContents(level, level.texts['en'] ?? expect.fail(), runs, runs);
+    const contents = listDebriefContents(level, level.texts['en'] ?? expect.fail(), runs, runs, []);
     expect(contents.slice(0, 5)).toMatchObject([
       { kind: 'causes', tallies: [{ id: solved.causeIds[0] }] },
       { kind: 'diagnoses', total: 2 },
@@ -165,6 +171,21 @@ describe('the slides of a case', () => {
       { kind: 'discussion', showsAnswer: false },
       { kind: 'discussion', showsAnswer: true },
     ]);
+  });
+
+  it('show the three most common findings', () => {
+    const listRuns = (cause: string, count: number) =>
+      Array.from({ length: count }, (_, index): ReviewedRun => {
+        const detail = { kind: 'unfixedCause', cause, wasFixed: false, step: null } as const;
+        const findings = [{ ...detail, id: `cause.${cause}`, at: null, action: null }];
+        const seat = `${cause}${index}`;
+        return { seat, attempt: 1, trainees: [seat], isCompleted: false, endMs: 1, findings };
+      });
+    const runs = [...listRuns('a', 1), ...listRuns('b', 3), ...listRuns('c', 2), ...listRuns('d', 4)];
+    const common = listCommonFindings([{ activity: 'lab', levelId: level.id, runs }]);
+    const contents = listDebriefContents(level, level.texts['en'] ?? expect.fail(), [], [], common);
+    const shown = contents.flatMap((one) => (one.kind === 'finding' ? one.common.example.finding.id : []));
+    expect(shown).toEqual(['cause.d', 'cause.b', 'cause.c']);
   });
 
   it('group equal diagnoses, and mark the correct ones', () => {

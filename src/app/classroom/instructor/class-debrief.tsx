@@ -12,17 +12,20 @@ import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { ClassTimeAxis } from './class-time-axis.tsx';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
+import { ReviewList } from './findings/review-list.tsx';
 import { OutageBar } from './outage-bar.tsx';
 import { RunComparison } from './run-comparison.tsx';
-import { listDebriefedDesks, type SeatRunSummary, sumDowntimeCauses } from './seat-runs.ts';
+import { listDebriefedDesks, type SeatRunSummary } from './seat-runs.ts';
 import { useDebriefOptions } from './use-debrief-options.tsx';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
 import { useSeatRuns } from './use-seat-runs.ts';
 import './class-timeline.css';
 
-/** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
+const COMMON_FINDINGS = 3;
+
+/** Shows a class's most common findings, and all its runs on one timeline. The instructor can toggle ranking and names. */
 export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'courses']);
   const { isRanked, isNamed, optionFields } = useDebriefOptions();
   const [compared, setCompared] = useState<readonly string[]>([]);
   const desks = listDebriefedDesks(snapshot.desks);
@@ -42,6 +45,12 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
         {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
         <ApiErrorNotice problem={problem} />
         {optionFields}
+        {desks.length > 0 && (
+          <section className="course-page review-above" aria-labelledby="class-findings">
+            <h2 id="class-findings">{t('courses:review.title')}</h2>
+            <ReviewList id={snapshot.class.id} limit={COMMON_FINDINGS} showsNames={isNamed} />
+          </section>
+        )}
         <Card as="ul" className="class-timeline">
           {shown.map((run) => (
             <RunRow
@@ -70,7 +79,6 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
           />
         )}
         <div className="class-columns">
-          <Causes runs={runs} />
           <Diagnoses desks={desks} runs={shown} nameOf={nameOf} />
           <InjectedFaults classId={snapshot.class.id} endMs={endMs} />
         </div>
@@ -181,25 +189,6 @@ function Diagnoses(props: {
           </li>
         ))}
       </ul>
-    </SectionCard>
-  );
-}
-
-/** Lists the causes of downtime across the class, largest first. */
-function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
-  const { t } = useTranslation(['class', 'values']);
-  const found = sumDowntimeCauses(runs);
-  if (found.length === 0) return null;
-  return (
-    <SectionCard className="class-card" title={t('class:debrief.causes')}>
-      <ol>
-        {found.map(([kind, userMs]) => (
-          <li key={kind}>
-            {t(`values:loss.${kind}`)}:{' '}
-            {t('class:debrief.lost', { value: formatNumber(userMs / USER_MS_PER_MINUTE) })}
-          </li>
-        ))}
-      </ol>
     </SectionCard>
   );
 }

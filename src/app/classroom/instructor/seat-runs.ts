@@ -1,13 +1,11 @@
 import { type ApiCall, deskRoutes, labRoutes, type SeatLog } from '#api';
 import { type DeskOverview, getLevelStorageKey, hasOwnDesigns, withCompletedAttempt } from '#classroom';
-import type { DowntimeCauseRow } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { replayRun } from '#released';
 import { createSession, type Session } from '#session';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { listOutages, type Outage } from '../../play/debrief/timeline-model.ts';
-import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import type { InstructorApi } from './instructor-api.ts';
 import { getRunHighlights, type RunHighlights } from './run-highlights.ts';
 
@@ -19,7 +17,6 @@ export interface SeatRunSummary extends RunHighlights {
   readonly endMs: number;
   readonly lostUserMs: number;
   readonly outages: readonly Outage[];
-  readonly causes: readonly DowntimeCauseRow[];
 }
 
 async function fetchLevel(
@@ -84,14 +81,13 @@ export async function loadSeatRunSummary(
   if (!replayed.ok) return replayed;
   const { session, log } = replayed.value;
   const { world } = session.frame();
-  const { lostUserMs, causes } = session.report();
+  const { lostUserMs } = session.report();
   return ok({
     id: seatId,
     attempt,
     name: log.seat.name,
     endMs: world.now,
     lostUserMs,
-    causes,
     outages: listOutages(world),
     ...getRunHighlights(session),
   });
@@ -100,11 +96,3 @@ export async function loadSeatRunSummary(
 /** Lists the desks that have a verified run, each as of the attempt that the class debrief shows. */
 export const listDebriefedDesks = (desks: readonly DeskOverview[]): readonly DeskOverview[] =>
   desks.map(withCompletedAttempt).filter(({ row, doubt }) => row !== null && doubt === null);
-
-/** Adds up the downtime by cause, largest first, and omits the causes of less than a user-minute. */
-export function sumDowntimeCauses(runs: readonly SeatRunSummary[]) {
-  const sums = new Map<DowntimeCauseRow['kind'], number>();
-  for (const { causes } of runs)
-    for (const { kind, userMs } of causes) sums.set(kind, (sums.get(kind) ?? 0) + userMs);
-  return [...sums].filter(([, userMs]) => userMs >= USER_MS_PER_MINUTE).toSorted(([, a], [, b]) => b - a);
-}

@@ -33,7 +33,7 @@ function findSpecificTopic({ id, step, causeKind }: TopicSubject): string | unde
   if (name === undefined) return findTopic('other', id);
   if (group === 'cause') return findTopic(group, causeKind);
   if (group === 'step' && step?.type === 'connectCable') return findTopic(group, step.cableKind);
-  return findTopic(group === 'outage' ? 'step' : group, name);
+  return findTopic(group === 'outage' || group === 'deadEnd' ? 'step' : group, name);
 }
 
 /**

@@ -109,7 +109,10 @@ export const LABS_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
  * Returns the ID of the level that teaches a question's topic, or null if there is none. If the topic has
  * several labs, the question's objective decides between them.
  */
-export function findLabForQuestion({ objective, reference }: ExamQuestion): string | null {
+export function findLabForQuestion({
+  objective,
+  reference,
+}: Pick<ExamQuestion, 'objective' | 'reference'>): string | null {
   const labs = LABS_BY_PAGE[reference?.handbook ?? ''] ?? [];
   return labs.find((id) => objectivesByLevel[id]?.includes(objective)) ?? labs[0] ?? null;
 }

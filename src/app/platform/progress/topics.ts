@@ -9,7 +9,7 @@ interface TopicContents {
   readonly fault?: readonly FaultKind[];
   readonly cause?: readonly CauseKind[];
   readonly mailLoss?: readonly string[];
-  /** The commands of omitted steps and avoidable outages, and the kinds of cable that a step connects. */
+  /** The commands of omitted steps, dead ends and avoidable outages, and the kinds of cable. */
   readonly step?: readonly (CommandType | 'power' | 'fc' | 'lan' | 'crossover')[];
   /** The IDs that have only one part. */
   readonly other?: readonly ('lateRepair' | 'wrongDiagnosis')[];

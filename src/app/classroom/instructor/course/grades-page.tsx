@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { classRoutes } from '#api';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { download, downloadText } from '../../../shell/download.ts';
+import { buildFindingsTable } from '../findings/findings-export.ts';
 import { HistoryButton } from '../history/history-dialog.tsx';
 import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
 import { MoreMenu } from '../more-menu.tsx';
@@ -19,9 +20,9 @@ import { GradebookTable } from './gradebook-table.tsx';
 import { GradingRuleButton } from './grading-rule.tsx';
 import { GradingUpgradeNotice } from './grading-upgrade.tsx';
 import { OpenLabsNotice } from './open-labs-notice.tsx';
-import { ReviewSection } from './review-section.tsx';
+import { getActivityNames, ReviewSection } from './review-section.tsx';
 
-/** The gradebook, with the grading rule, the exports and the topics to revisit. */
+/** The gradebook, with the grading rule, the exports and what to teach again. */
 export function GradesPage({ gradebook, send }: CoursePageProps) {
   const { t } = useTranslation(['courses', 'grading']);
   const {
@@ -37,6 +38,20 @@ export function GradesPage({ gradebook, send }: CoursePageProps) {
         downloadText(`${title} - ${t(`sheet.${name}`)}.csv`, formatCsv(gradebookTables[name](results))),
       ),
   }));
+  const [startFindingsExport, findingsDialog] = useResultExport(
+    classRoutes.getFindings({ id }),
+    ({ pending }) => pending,
+  );
+  const findingsExport = {
+    label: t('export.findings'),
+    onAction: () =>
+      startFindingsExport((findings) =>
+        downloadText(
+          `${title} - ${t('sheet.findings')}.csv`,
+          formatCsv(buildFindingsTable(findings, getActivityNames(gradebook))),
+        ),
+      ),
+  };
   return (
     <>
       <h1>{title}</h1>
@@ -54,9 +69,10 @@ export function GradesPage({ gradebook, send }: CoursePageProps) {
         </ActionButton>
         {!course?.isLms && <GradingRuleButton gradebook={gradebook} send={send} />}
         <HistoryButton classId={id} />
-        <MoreMenu subject={t('gradebook.title')} actions={csvExports} />
+        <MoreMenu subject={t('gradebook.title')} actions={[...csvExports, findingsExport]} />
       </div>
       {exportDialog}
+      {findingsDialog}
       {!course?.isLms && <OpenLabsNotice gradebook={gradebook} send={send} />}
       <GradebookTable courseId={id} activities={gradebook.activities} rows={gradebook.rows} send={send} />
       <p className="class-quiet">{t(course?.gradingVersion === 2 ? about : 'gradebook.totalHint')}</p>

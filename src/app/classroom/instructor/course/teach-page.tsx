@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { courseRoutes } from '#api';
-import type { PlannedActivity } from '#classroom';
+import { getLabActivity, type PlannedActivity } from '#classroom';
 import { ok } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { navigate } from '../../../platform/routes/use-route.ts';
@@ -19,8 +19,13 @@ import { getAgenda } from './agenda.ts';
 import { formatAttendance } from './attendance.ts';
 import type { CoursePageProps } from './course-page-props.ts';
 import { LabProgress } from './lab-progress.tsx';
+import { ReviewSection } from './review-section.tsx';
 import { withLocalLevel } from './upload-levels.ts';
 import { useActivityUpdate } from './use-activity-update.ts';
+
+/** A design challenge and a year have scores instead of findings. */
+const hasReview = (activity: NamedActivity): boolean =>
+  activity.kind !== 'lab' || getLabActivity(activity).score === 'downtime';
 
 /** Shows how to join a course, and runs its activities. It shows no grades. */
 export function TeachPage({ gradebook, send }: CoursePageProps) {
@@ -63,6 +68,9 @@ export function TeachPage({ gradebook, send }: CoursePageProps) {
         <ActivityList gradebook={gradebook} send={send} />
         {reached?.kind === 'lab' && reached.state !== 'closed' && (
           <LabProgress key={reached.id} activity={reached} />
+        )}
+        {reached?.state === 'closed' && hasReview(reached) && (
+          <ReviewSection key={reached.id} gradebook={gradebook} activity={reached} />
         )}
       </div>
       {impactDialog}

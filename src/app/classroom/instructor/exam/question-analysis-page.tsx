@@ -12,6 +12,10 @@ import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 /** Rounds first, because `formatPercent` truncates. */
 const formatShare = (count: number, of: number) => formatPercent(Math.round((100 * count) / of) / 100, 0);
 
+/** Each candidate draws different questions, so a share alone would rank one that was asked only once first. */
+const sortByMisses = (questions: readonly QuestionStatistics[]) =>
+  questions.toSorted((a, b) => b.asked - b.correct - (a.asked - a.correct));
+
 /** Shows how difficult each question was and which options the candidates chose. */
 export function QuestionAnalysisPage(props: ExamReportProps) {
   const { t } = useTranslation('exam-session');
@@ -22,7 +26,7 @@ export function QuestionAnalysisPage(props: ExamReportProps) {
         <>
           <p role="status">{papers === 0 ? t('analysis.none') : t('analysis.basis', { count: papers })}</p>
           <ol className="exam-review">
-            {questions.map((one) => (
+            {sortByMisses(questions).map((one) => (
               <QuestionCard key={one.item.id} {...one} />
             ))}
             {labs.map((one) => (

@@ -2,17 +2,18 @@ import { type DeskOverview, rankDesks } from '#classroom';
 import { t } from '#i18n';
 import { type CompiledLevel, getCauseText, type LevelText } from '#levels';
 import { getLevelActivity } from '#session';
-import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { formatNamedCause } from '../diagnosis-text.ts';
+import type { CommonFinding } from '../findings/common-findings.ts';
 import { type DiscussionQuestion, listDiscussionQuestions } from '../handout/teaching-notes.ts';
 import { haveSameCauses } from '../run-highlights.ts';
-import { type SeatRunSummary, sumDowntimeCauses } from '../seat-runs.ts';
+import type { SeatRunSummary } from '../seat-runs.ts';
 import { paginate } from './paginate.ts';
 import { countById, sumCounts, type Tally } from './tallies.ts';
 
 const CAUSES_PER_SLIDE = 5;
 const ROWS_PER_SLIDE = 7;
 const MAX_QUESTIONS = 3;
+const MAX_FINDINGS = 3;
 
 type Desk = Pick<DeskOverview, 'id' | 'row'>;
 
@@ -21,10 +22,15 @@ export interface ContrastedRun extends SeatRunSummary {
 }
 
 export interface ChartContent {
-  readonly kind: 'causes' | 'downtime' | 'diagnoses';
+  readonly kind: 'causes' | 'diagnoses';
   readonly tallies: readonly Tally[];
   /** The count that fills a bar. */
   readonly total: number;
+}
+
+export interface FindingContent {
+  readonly kind: 'finding';
+  readonly common: CommonFinding;
 }
 
 export interface TimelinesContent {
@@ -39,7 +45,7 @@ export interface DiscussionContent {
   readonly showsAnswer: boolean;
 }
 
-export type DebriefContent = ChartContent | TimelinesContent | DiscussionContent;
+export type DebriefContent = ChartContent | FindingContent | TimelinesContent | DiscussionContent;
 
 /** Identifies a run's sequence of commands. Empty if the trainee did nothing. */
 const getApproach = ({ keyEvents }: SeatRunSummary): string =>
@@ -87,13 +93,6 @@ const tallyCauses = (runs: readonly SeatRunSummary[], text: LevelText): readonly
       }),
   );
 
-const tallyDowntime = (runs: readonly SeatRunSummary[]): readonly Tally[] =>
-  sumDowntimeCauses(runs).map(([id, userMs]) => ({
-    id,
-    label: t(`values:loss.${id}`),
-    count: Math.round(userMs / USER_MS_PER_MINUTE),
-  }));
-
 /** Asks about the class's most frequent cause first, and never about a cause that nobody encountered. */
 function selectQuestions(level: CompiledLevel, text: LevelText, [cause]: readonly Tally[]) {
   const { questions } = listDiscussionQuestions(level, text, []);
@@ -116,6 +115,7 @@ export function listDebriefContents(
   text: LevelText,
   desks: readonly Desk[],
   runs: readonly SeatRunSummary[],
+  findings: readonly CommonFinding[],
 ): readonly DebriefContent[] {
   const causes = tallyCauses(runs, text);
   const contrasted = selectContrastingRuns(desks, runs);
@@ -123,7 +123,8 @@ export function listDebriefContents(
     ...toCharts('causes', causes, CAUSES_PER_SLIDE),
     ...(getLevelActivity(level).hasDiagnosis
       ? toCharts('diagnoses', tallyDiagnoses(desks), ROWS_PER_SLIDE)
-      : toCharts('downtime', tallyDowntime(runs), ROWS_PER_SLIDE)),
+      : []),
+    ...findings.slice(0, MAX_FINDINGS).map((common) => ({ kind: 'finding', common }) as const),
     ...(contrasted.length > 0 ? [{ kind: 'timelines', runs: contrasted, text } as const] : []),
     ...selectQuestions(level, text, causes).flatMap((question) =>
       [false, true].map((showsAnswer) => ({ kind: 'discussion', question, showsAnswer }) as const),

@@ -7,10 +7,18 @@ import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { getOptionLetter } from '../../trainee/vote/option-letter.ts';
 import { ClassTimeAxis } from '../class-time-axis.tsx';
 import { formatElapsedTime } from '../elapsed-time.ts';
+import { FindingMoment } from '../findings/finding-moment.tsx';
+import { explainFinding, nameFinding } from '../findings/finding-name.ts';
 import { OutageBar } from '../outage-bar.tsx';
 import { haveSameCauses } from '../run-highlights.ts';
 import { BarChart } from './bar-chart.tsx';
-import type { ChartContent, ContrastedRun, DiscussionContent, TimelinesContent } from './debrief-content.ts';
+import type {
+  ChartContent,
+  ContrastedRun,
+  DiscussionContent,
+  FindingContent,
+  TimelinesContent,
+} from './debrief-content.ts';
 import { FittedBox } from './fitted-box.tsx';
 
 const MAX_EVENTS = 10;
@@ -23,6 +31,29 @@ export function ChartSlide({ content: { kind, tallies, total } }: { readonly con
       <p className="class-quiet">{t(`debrief.${kind}.caption`)}</p>
       <BarChart tallies={tallies} total={total} />
     </FittedBox>
+  );
+}
+
+/** Shows a common finding where it happened in one run, without naming anyone. */
+export function FindingSlide({ content: { common } }: { readonly content: FindingContent }) {
+  const { t } = useTranslation('courses');
+  const { occurrences, example, participants } = common;
+  return (
+    <div className="presenter-columns">
+      <FittedBox className="presenter-statement">
+        <p className="class-quiet">{t('review.common')}</p>
+        <h1>
+          <CodeText text={nameFinding(example.finding)} />
+        </h1>
+        <p>
+          <strong>{t('review.trainees', { trainees: occurrences.length, count: participants })}</strong>
+        </p>
+        <p>
+          <CodeText text={explainFinding(example.finding).advice} />
+        </p>
+      </FittedBox>
+      <FindingMoment key={common.key} occurrence={example} />
+    </div>
   );
 }
 

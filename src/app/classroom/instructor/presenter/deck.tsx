@@ -6,7 +6,7 @@ import { findModule } from '../../../platform/progress/course-order.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { useInstructorApi } from '../instructor-api.ts';
-import { ChartSlide, DiscussionSlide, TimelinesSlide } from './debrief-slides.tsx';
+import { ChartSlide, DiscussionSlide, FindingSlide, TimelinesSlide } from './debrief-slides.tsx';
 import { getHint } from './hints.ts';
 import { holdPoll } from './hold-poll.ts';
 import { IntroductionSlide } from './introduction-slide.tsx';
@@ -130,9 +130,10 @@ function SlideView({ lesson, slide }: LessonProps & { readonly slide: Slide }) {
     case 'years':
       return <ComparisonSlide title={activity.name} content={slide} />;
     case 'causes':
-    case 'downtime':
     case 'diagnoses':
       return <ChartSlide content={slide} />;
+    case 'finding':
+      return <FindingSlide content={slide} />;
     case 'timelines':
       return <TimelinesSlide content={slide} />;
     case 'discussion':

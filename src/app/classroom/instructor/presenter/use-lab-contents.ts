@@ -3,6 +3,8 @@ import { type CourseActivity, getLabActivity, getLevelStorageKey } from '#classr
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
+import { listCommonFindings } from '../findings/common-findings.ts';
+import { useClassFindings } from '../findings/use-class-findings.ts';
 import { useInstructorApi } from '../instructor-api.ts';
 import { fetchClassLevel, listDebriefedDesks } from '../seat-runs.ts';
 import { useClassSnapshot } from '../use-class.ts';
@@ -22,15 +24,17 @@ export function useLabContents(
   const { now: snapshot, problem } = useClassSnapshot(lab.id, !isReplayed);
   const desks = isReplayed ? listDebriefedDesks(snapshot?.desks ?? []) : [];
   const replays = useSeatRuns(desks);
+  const { findings, problem: failure } = useClassFindings(isReplayed ? lab.id : null);
   const levelKey = snapshot === null ? '' : getLevelStorageKey(snapshot.class.settings);
   const level = useResolvedValue(async () => (levelKey ? fetchClassLevel(api, levelKey) : null), levelKey);
   if (snapshot === null) return { contents: [{ kind: 'loading' }], problem };
   const progress = listLabContents(snapshot);
   if (!isFinished) return { contents: progress, problem };
-  if (level === null || replays.done < desks.length)
-    return { contents: [...progress, { kind: 'loading' }], problem: replays.problem };
+  if (level === null || replays.done < desks.length || (isReplayed && findings?.pending !== 0))
+    return { contents: [...progress, { kind: 'loading' }], problem: replays.problem ?? failure };
   if (!level.ok) return { contents: progress, problem: level.error };
   const text = getLocalizedLevelText(level.value, i18n.language);
-  const debrief = text === null ? [] : listDebriefContents(level.value, text, desks, replays.runs);
+  const common = listCommonFindings(findings?.labs ?? []);
+  const debrief = text === null ? [] : listDebriefContents(level.value, text, desks, replays.runs, common);
   return { contents: [...progress, ...debrief], problem: problem ?? replays.problem };
 }

@@ -1,0 +1,79 @@
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { joinFindingText } from '#content';
+import { ms } from '#kernel';
+import { locateFinding } from '#session';
+import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import { hrefOf } from '../../../platform/routes/route.ts';
+import { PlaceFigure } from '../../../play/debrief/place-figure.tsx';
+import { CodeText } from '../../../shell/code-text.tsx';
+import { LinkButton } from '../../../shell/controls/button.tsx';
+import { DialogBody, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
+import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
+import { useInstructorApi } from '../instructor-api.ts';
+import { replaySeatAttempt } from '../seat-runs.ts';
+import type { CommonFinding, Occurrence } from './common-findings.ts';
+import { explainFinding, nameFinding } from './finding-name.ts';
+import './findings.css';
+
+/** Shows where a finding happened, on the rack or in the console. Something left undone is shown at the run's end. */
+export function FindingMoment({ occurrence: { run, finding } }: { readonly occurrence: Occurrence }) {
+  const { t } = useTranslation('courses');
+  const api = useInstructorApi();
+  const { seat, attempt, endMs } = run;
+  const replayed = useResolvedValue(() => replaySeatAttempt(api, seat, attempt), `${seat} ${attempt}`);
+  const session = replayed?.ok ? replayed.value.session : null;
+  const at = finding.at ?? endMs;
+  const world = useMemo(() => session?.worldAt(ms(at)), [session, at]);
+  const place = world && locateFinding(world, finding);
+  return (
+    <div className="finding-moment">
+      {replayed === null && <p role="status">{t('loading')}</p>}
+      {replayed?.ok === false && <ApiErrorNotice problem={replayed.error} />}
+      {session && world && place && <PlaceFigure session={session} world={world} place={place} />}
+    </div>
+  );
+}
+
+/** Shows one trainee's moment with the text of their debrief. */
+export function MomentDialog(props: {
+  readonly common: CommonFinding;
+  readonly showsNames: boolean;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['courses', 'class']);
+  const { common, showsNames, onClose } = props;
+  const [name, setName] = useState(common.example.name);
+  const occurrence = common.occurrences.find((one) => one.name === name) ?? common.example;
+  const { run, finding } = occurrence;
+  const view = { seat: run.seat, isPast: true, attempt: run.attempt } as const;
+  return (
+    <ModalDialog title={<CodeText text={nameFinding(finding)} />} size="wide" onClose={onClose}>
+      <DialogBody isTextOnly={!showsNames}>
+        <div className="course-page">
+          {showsNames && (
+            <SelectField
+              label={t('review.trainee')}
+              isInline
+              value={occurrence.name}
+              options={common.occurrences.map((one) => ({ id: one.name, label: one.name }))}
+              onChange={setName}
+            />
+          )}
+          <p>
+            <CodeText text={joinFindingText(explainFinding(finding))} />
+          </p>
+          <FindingMoment key={occurrence.name} occurrence={occurrence} />
+        </div>
+      </DialogBody>
+      <DialogCloseActions onClose={onClose}>
+        {showsNames && (
+          <LinkButton href={hrefOf({ screen: 'trainer', classId: common.activity, view })}>
+            {t('class:debrief.whole')}
+          </LinkButton>
+        )}
+      </DialogCloseActions>
+    </ModalDialog>
+  );
+}

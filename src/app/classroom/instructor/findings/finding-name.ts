@@ -1,0 +1,71 @@
+import type { ReportedFinding } from '#classroom';
+import {
+  describeCommand,
+  describeConstraint,
+  describeFinding,
+  describeMissingPart,
+  describeProblem,
+  describeWeakness,
+} from '#content';
+import { formatNumber, i18n, selectTranslation, t, translate } from '#i18n';
+import { formatComponentName } from '../../../play/room/incident/component-name.ts';
+import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
+import { formatElapsedTime } from '../elapsed-time.ts';
+
+const nameObjective = ({ titles = {} }: ReportedFinding, id: string): string =>
+  selectTranslation(titles, i18n.language) ?? id;
+
+function nameCause({ causeKind, component }: ReportedFinding, id: string): string {
+  const kind = causeKind === undefined ? id : t(`incident:cause.${causeKind}`);
+  return component === undefined ? kind : `${kind} (${formatComponentName(component)})`;
+}
+
+/** Names a finding without addressing the trainee, and without the figures of one run. */
+export function nameFinding(finding: ReportedFinding): string {
+  const action = finding.action === null ? '' : describeCommand(finding.action, translate);
+  switch (finding.kind) {
+    case 'unsafeAct': {
+      const { rule, constraint } = finding.act;
+      const subject = constraint === undefined ? action : describeConstraint(constraint, translate);
+      return t(`courses:review.unsafe.${rule}`, { subject });
+    }
+    case 'weakness':
+    case 'exposure': {
+      const { deviation } = finding.weakness;
+      return deviation
+        ? describeMissingPart(deviation, translate)
+        : describeWeakness(finding.weakness, translate);
+    }
+    case 'openProblem':
+      return describeProblem(finding.problem, translate);
+    case 'missingPart':
+      return describeMissingPart(finding.part, translate);
+    case 'unfixedCause':
+      return t('courses:review.name.unfixedCause', { subject: nameCause(finding, finding.cause) });
+    case 'undoneObjective':
+      return t('courses:review.name.undoneObjective', { subject: nameObjective(finding, finding.objective) });
+    case 'omittedStep':
+    case 'slowRecovery':
+      return t('courses:review.name.omittedStep', { subject: describeCommand(finding.step, translate) });
+    case 'ownOutage':
+      return t(`courses:review.name.${finding.isOverrun ? 'overrun' : 'costlyAction'}`, { subject: action });
+    default:
+      return t(`courses:review.name.${finding.kind}`, { subject: action });
+  }
+}
+
+/** Returns the sentences of the trainee's own debrief, without those that repeat the finding's name. */
+export function explainFinding(finding: ReportedFinding) {
+  const text = describeFinding(finding, {
+    translate,
+    formatTime: formatElapsedTime,
+    formatUserMinutes: (userMs) => formatNumber(userMs / USER_MS_PER_MINUTE, 0),
+    nameObjective: (id) => nameObjective(finding, id),
+    nameCause: (id) => nameCause(finding, id),
+  });
+  const fact = finding.kind === 'unfixedCause' || text.fact === nameFinding(finding) ? '' : text.fact;
+  if (!('step' in finding) || finding.step === null) return { ...text, fact };
+  const isNamed = finding.kind === 'omittedStep' || finding.kind === 'slowRecovery';
+  const subject = describeCommand(finding.step, translate);
+  return { ...text, fact, advice: isNamed ? '' : t('courses:review.step', { subject }) };
+}

@@ -1,0 +1,136 @@
+import {
+  type ClassFindings,
+  type Gradebook,
+  getLabActivity,
+  hasStartedInTime,
+  isGradableAttempt,
+  type ReviewedRun,
+} from '#classroom';
+import { mapValues } from '#kernel';
+import { type AnyClass, type Course, isPretest, type Lab } from '../class-kinds.ts';
+import { findCourseOf } from '../history/history-store.ts';
+import type { ServerServices } from '../services.ts';
+import { withRunSeats } from '../team/team-seats.ts';
+import { getAttemptKey, type SeatAttempt } from '../verifier/attempt-analyzer.ts';
+import { listActivitySeats } from './activity-seats.ts';
+import { loadActivities } from './course-record.ts';
+import { buildGradebook } from './gradebook.ts';
+import { readAnswers } from './read-answers.ts';
+
+interface Attempt extends SeatAttempt {
+  readonly trainees: string[];
+}
+
+/** Only a wrong diagnosis can be a finding in a gold run. */
+const isFlawless = ({ result: { score, row } }: SeatAttempt): boolean =>
+  score?.medal === 'gold' && (row?.diagnosis?.grade ?? 'correct') === 'correct';
+
+/** Lists the gradebook's attempts at a lab, each with the trainees who took part in it. */
+async function listAttempts(
+  { store }: ServerServices,
+  course: Course | null,
+  lab: Lab,
+  { activities, rows }: Gradebook,
+): Promise<readonly Attempt[]> {
+  const index = activities.findIndex(({ id }) => id === lab.id);
+  const links =
+    course === null
+      ? rows.map(({ id }) => ({ seat: id, classId: lab.id, trainee: id }))
+      : await listActivitySeats(store.db, 'class', lab.id);
+  const seats = new Map((await withRunSeats(store.db, lab, links)).map((one) => [one.trainee, one]));
+  const attempts = new Map<string, Attempt>();
+  for (const { id, name, cells, grades } of rows) {
+    const [activity, cell] = [activities[index], cells[index]];
+    if (!activity || !cell || !hasStartedInTime(activity, cell, grades[index])) continue;
+    for (const result of cell.attempts.filter(isGradableAttempt)) {
+      if (seats.get(id)?.activity?.[result.attempt] === false) continue;
+      const key = getAttemptKey({ seat: cell.seat, result });
+      const attempt = attempts.get(key) ?? { seat: cell.seat, result, trainees: [] };
+      attempts.set(key, attempt);
+      attempt.trainees.push(name);
+    }
+  }
+  return [...attempts.values()];
+}
+
+async function listQuestions(services: ServerServices, { activities, rows }: Gradebook) {
+  const questions = new Map<
+    string,
+    ClassFindings['questions'][number] & Record<'askedOf' | 'missedBy', string[]>
+  >();
+  for (const [index, { id, kind }] of activities.entries()) {
+    if (kind === 'lab') continue;
+    const names = new Map(rows.map(({ name, cells }) => [cells[index]?.seat, name]));
+    for (const { seat, question, objectiveTitles, isCorrect } of await readAnswers(services, id)) {
+      const name = names.get(seat);
+      if (name === undefined) continue;
+      const entry = questions.get(question.id) ?? {
+        id: question.id,
+        titles: mapValues(question.text, (text) => text.question),
+        objective: question.objective,
+        objectiveTitles,
+        page: question.reference?.handbook,
+        askedOf: [],
+        missedBy: [],
+      };
+      questions.set(question.id, entry);
+      entry.askedOf.push(name);
+      if (!isCorrect) entry.missedBy.push(name);
+    }
+  }
+  return [...questions.values()];
+}
+
+async function listVotes({ store }: ServerServices, { course, rows }: Gradebook) {
+  const names = new Map(rows.map(({ id, name }) => [id, name]));
+  const votes = await store.db.selectFrom('votes').selectAll().where('class', '=', course.id).execute();
+  return votes.flatMap(({ seat, module, screen, choice }) => {
+    const trainee = names.get(seat);
+    return trainee === undefined ? [] : { module, screen, choice, trainee };
+  });
+}
+
+/** Collects the findings, answers and votes of a course or one activity. Every name comes from the gradebook. */
+export async function buildClassFindings(services: ServerServices, record: AnyClass): Promise<ClassFindings> {
+  const { store, analyzer } = services;
+  const course = await findCourseOf(store, record);
+  const activities = (await loadActivities(store, record)).filter((one) =>
+    one.kind === 'lab' ? getLabActivity(one).score === 'downtime' : !isPretest(one),
+  );
+  const gradebook = await buildGradebook(services, course ?? record, activities);
+  const requested = [];
+  for (const lab of activities.filter((one) => one.kind === 'lab')) {
+    const attempts = await listAttempts(services, course, lab, gradebook);
+    const flawed = attempts.filter((one) => !isFlawless(one)).map(({ seat, result }) => ({ seat, result }));
+    requested.push({ lab, attempts, analyses: analyzer.request(lab.id, flawed) });
+  }
+  const [questions, votes] = await Promise.all([
+    listQuestions(services, gradebook),
+    listVotes(services, gradebook),
+    analyzer.settle(),
+  ]);
+  const all = requested.flatMap(({ analyses }) => [...analyses.values()]);
+  return {
+    labs: requested.map(({ lab, attempts, analyses }) => ({
+      activity: lab.id,
+      levelId: lab.levelId,
+      runs: attempts.map((one): ReviewedRun => {
+        const { attempt, row, score, ending } = one.result;
+        const { findings = [] } = analyses.get(getAttemptKey(one)) ?? {};
+        return {
+          seat: one.seat,
+          attempt,
+          trainees: one.trainees,
+          isCompleted: score !== null && score.medal !== 'none',
+          endMs: row?.now ?? 0,
+          // A trainee who restarts has not left the remaining work undone.
+          findings: ending === 'restarted' ? (findings?.filter(({ action }) => action) ?? null) : findings,
+        };
+      }),
+    })),
+    questions,
+    votes,
+    pending: all.filter(({ isPending }) => isPending).length,
+    failed: all.filter(({ isPending, findings }) => !isPending && findings === null).length,
+  };
+}
