@@ -139,3 +139,11 @@ it('adds a pretest at the beginning of a course, and exports both tests in its p
   const { activities } = await server.trainer.request<CoursePlan>('GET', `${course.path}/plan`);
   expect(activities).toMatchObject([plan('pretest'), { lab: '00-first-five-minutes' }, plan('posttest')]);
 });
+
+it('lists the questions of the posttest among what to teach again, but not those of the pretest', async () => {
+  const anna = await join('Anna');
+  await take(anna, PRETEST, 3);
+  expect((await course.findings()).questions).toEqual([]);
+  await take(anna, POSTTEST, 3);
+  expect((await course.findings()).questions).not.toEqual([]);
+});
