@@ -38,6 +38,13 @@ it.each(sample(listBuiltInLevelIds(), 12))('each faulty run of level %s names it
   expect(listViolations(seeds.flatMap((seed) => [...checkFaultyRuns(level, seed)]))).toEqual([]);
 });
 
+it('names the full cost of an outage that moved a group away from a later fault', () => {
+  const checks = [...checkLaws(getBuiltInLevel('12-room-for-everyone'), 2)];
+  expect(checks.filter(({ law, variation }) => law === 11 && variation === 'restartOwner')).toMatchObject([
+    { isObeyed: true },
+  ]);
+});
+
 describe('the sample of levels', () => {
   it('has checked each law in most levels', () => {
     for (const law of activityLaws.lab.laws)

@@ -120,8 +120,11 @@ class MistakeSearch {
       const isExplained =
         costly.some(({ omitted }) => omitted.some((one) => one.seq === seq)) ||
         replayed.some((rows) => directLoss(this.rows, entry) - directLoss(rows, entry) >= userMs / 2);
-      if (isExplained || userMs < USER_MINUTE) continue;
       const index = all.findIndex(({ command }) => command === entry.command);
+      // An outage that moves a group away from a later fault saves downtime by luck, which hides its cost.
+      const savedMs = this.lost - (all[index]?.without ?? Number.POSITIVE_INFINITY) * USER_MINUTE;
+      const isUnderstated = savedMs >= USER_MINUTE && savedMs < userMs / 2;
+      if ((isExplained && !isUnderstated) || userMs < USER_MINUTE) continue;
       all[index < 0 ? all.length : index] = {
         ...(all[index] ?? this.toCostlessMistake(seq)),
         without: (this.lost - userMs) / USER_MINUTE,
