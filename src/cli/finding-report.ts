@@ -1,7 +1,13 @@
 import { describeFinding, type FindingContext, joinFindingText } from '#content';
 import { listCauseComponents } from '#domain/selectors';
-import { toPlainText } from '#kernel';
-import { fillRunPlaceholders, listFindings, type RunAnalysis, type Session } from '#session';
+import { DAY_MS, toPlainText } from '#kernel';
+import {
+  fillRunPlaceholders,
+  getLevelActivity,
+  listFindings,
+  type RunAnalysis,
+  type Session,
+} from '#session';
 import { formatElapsedTime, formatUserMinutes, translatePlain } from './report-text.ts';
 
 export interface ReportedFinding {
@@ -13,10 +19,11 @@ export interface ReportedFinding {
 
 function createContext(session: Session): FindingContext {
   const { world } = session.frame();
+  const isYear = getLevelActivity(session.level).score === 'year';
   const objectives = session.level.texts['en']?.objectives;
   return {
     translate: translatePlain,
-    formatTime: formatElapsedTime,
+    formatTime: isYear ? (at) => `day ${Math.floor(at / DAY_MS) + 1}` : formatElapsedTime,
     formatUserMinutes,
     nameObjective: (id) => fillRunPlaceholders(toPlainText(objectives?.[id]?.title ?? id), world),
     nameCause(id) {
@@ -29,7 +36,7 @@ function createContext(session: Session): FindingContext {
   };
 }
 
-export function reportFindings(session: Session, analysis: RunAnalysis): readonly ReportedFinding[] {
+export function reportFindings(session: Session, analysis: RunAnalysis | null): readonly ReportedFinding[] {
   const context = createContext(session);
   return listFindings(session, analysis).map((finding) => ({
     id: finding.id,

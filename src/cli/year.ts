@@ -14,6 +14,7 @@ import {
   scriptedOperator,
 } from '#session';
 import { withProductVersion } from '#version';
+import { formatFindingLines, reportFindings } from './finding-report.ts';
 import { exitCodes, type JsonOption, type Output, reportUsageError } from './output.ts';
 import { reportLoadError } from './play.ts';
 import { writeOutputFile } from './write-output-file.ts';
@@ -82,8 +83,9 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
   const { downtimeMinutes, targetMinutes, metTarget, money } = getYearScores(world);
   const story = listYearStory(world);
   const lapses = [...new Set(listYearLapses(world).map(({ kind }) => kind))];
+  const findings = reportFindings(session, null);
   if (options.json) {
-    const figures = { downtimeMinutes, targetMinutes, money, dataLoss, medal, lapses };
+    const figures = { downtimeMinutes, targetMinutes, money, dataLoss, medal, lapses, findings };
     output.line(
       JSON.stringify({
         lostUserMinutes: lostUserMs / 60_000,
@@ -101,6 +103,7 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
       `\nDowntime: ${downtimeMinutes} of ${targetMinutes} minutes. Money left: $${money}. Medal: ${medal}.`,
     );
     if (lapses.length > 0) output.line(`The medal is limited by: ${lapses.join(', ')}.`);
+    for (const line of formatFindingLines(findings)) output.line(line);
   }
   return metTarget ? exitCodes.ok : exitCodes.notWon;
 }

@@ -11,6 +11,7 @@ import {
 import { describeDomainEvent } from './event-text.ts';
 import { describeMissingPart } from './missing-part-text.ts';
 import { describeProblem } from './problem-text.ts';
+import { explainLapse, explainOutage } from './year-text.ts';
 
 /** How a view writes the things that a finding refers to. */
 export interface FindingContext {
@@ -95,6 +96,10 @@ function explain(finding: Finding, context: FindingContext): readonly [fact: str
       return finding.isCase
         ? [say('diagnosing', cost), say('findSooner')]
         : [say('waiting', cost), say('actSooner')];
+    case 'yearLapse':
+      return explainLapse(finding.lapse, finding.days, context);
+    case 'yearOutage':
+      return explainOutage(finding.outage, finding.at ?? 0, context);
     case 'wrongDiagnosis':
       return [translate(`debrief:verdict.diagnosis.${finding.diagnosis.grade}`, {}), say('useEvidence')];
   }

@@ -56,3 +56,4 @@ export {
   type WindowsEventFactId,
 } from './windows-event-reference.ts';
 export { describeWindowsEvent, type WindowsEventText } from './windows-event-text.ts';
+export { nameIncident } from './year-text.ts';

@@ -26,11 +26,13 @@ export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'prompt-database',
   'prompt-network',
   'prompt-system',
+  'proposals',
   'reasons',
   'room',
   'timeline',
   'values',
   'windows-events',
+  'year',
 ];
 
 /** Reads namespaces in every language from the locale files. */

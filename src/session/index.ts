@@ -107,6 +107,7 @@ export { listFindings, reviewActions } from './findings/list-findings.ts';
 export { type Fix, getWorldAt, listFixes } from './findings/list-fixes.ts';
 export { locateCause, locateFinding, locateProblem, type Place } from './findings/locate-finding.ts';
 export { listAvoidableOutages } from './findings/lost-time.ts';
+export { listYearFindings } from './findings/year-findings.ts';
 export { listFindingsAsItStands } from './findings-as-it-stands.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
@@ -214,4 +215,4 @@ export { createOriginFinder, type OutageOrigin } from './year/outage-origins.ts'
 export { playYear } from './year/play-year.ts';
 export { forkAtReview } from './year/retry-quarter.ts';
 export { isPermanentCommand, isStrictYear } from './year/year-level.ts';
-export { listYearStory, type StoryItem } from './year/year-story.ts';
+export { listYearStory, type StoryEvent, type StoryItem } from './year/year-story.ts';

@@ -1,4 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { describeFinding } from '#content';
+import { translateEnglish } from '#courseware/translate';
 import {
   getYearScores,
   type IncidentStatus,
@@ -14,6 +16,7 @@ import type { CompiledLevel } from '#levels';
 import {
   carelessOperators,
   createSession,
+  listFindings,
   listReferenceDesigns,
   listYearStory,
   type Operator,
@@ -42,6 +45,14 @@ const neglectfulOperator: Operator = {
 const listOverdueRepairs = (session: Session) =>
   listYearIncidents(session.frame().world).filter(({ isOpen, at }) => isOpen && at < YEAR_MS - hours(96));
 
+const textContext = {
+  translate: translateEnglish,
+  formatTime: String,
+  formatUserMinutes: String,
+  nameObjective: String,
+  nameCause: String,
+};
+
 function playYears(level: CompiledLevel, operator: Operator | null) {
   const years = seeds.map((seed) => {
     const session = playYear(createSession({ level, seed }), operator);
@@ -55,6 +66,7 @@ function playYears(level: CompiledLevel, operator: Operator | null) {
       storyMinutes,
       overdue: listOverdueRepairs(session),
       lapses: listYearLapses(world),
+      findings: listFindings(session, null).map((finding) => describeFinding(finding, textContext)),
     };
   });
   const sorted = years.map(({ downtimeMinutes }) => downtimeMinutes).toSorted((a, b) => a - b);
@@ -106,7 +118,7 @@ describe.each(challenges)('the year of $id', (challenge) => {
     careful = playYears(level, scriptedOperator);
   });
 
-  /** Prints a row of the balance table, and checks that the outside events are those of the careful years. */
+  /** Prints a row of the balance table, and checks the findings and that the outside events are the careful years'. */
   function compare(name: string, { years, goldShare, sorted }: PlayedYears): number {
     if (seeds.length > 1)
       console.info(
@@ -116,6 +128,12 @@ describe.each(challenges)('the year of $id', (challenge) => {
       expect
         .soft(listOutsideEvents(incidents, endedAt))
         .toEqual(listOutsideEvents(careful.years[index]?.incidents ?? [], endedAt));
+    // Exactly the years below gold have findings (F1), and each says what to do instead.
+    for (const { medal, findings } of years) {
+      expect(findings.length > 0).toBe(medal !== 'gold');
+      for (const { fact, advice } of findings)
+        expect(`${fact}|${advice}`).toMatch(/^(?!.*(year:|\{\{)).+\|.+/);
+    }
     return goldShare;
   }
 

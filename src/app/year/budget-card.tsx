@@ -5,17 +5,16 @@ import {
   getYear,
   getYearScores,
   listBudgetEntries,
-  listYearLapses,
   WINDOW_WEIGHT,
   type World,
-  YEAR_MS,
 } from '#domain';
 import { formatPercent } from '#i18n';
+import { listYearFindings } from '#session';
 import { RiskList } from '../play/room/risks/risk-list.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { BudgetMeter } from './budget-meter.tsx';
-import { describeLapse, formatDay } from './year-text.ts';
+import { formatDay, formatYearFinding } from './year-text.ts';
 
 /** Shows the downtime budget, and whatever else limits the medal. */
 export function BudgetCard({ world }: { readonly world: World }) {
@@ -23,15 +22,10 @@ export function BudgetCard({ world }: { readonly world: World }) {
   const scores = getYearScores(world);
   const fullMinutes = listBudgetEntries(world).reduce((sum, entry) => sum + entry.fullMinutes, 0);
   const { finale } = getYear(world).rules;
-  const isYearEnd = world.now >= YEAR_MS;
-  // Money and weaknesses count only as they are at the end of the year.
-  const lapses = listYearLapses(world).filter(
-    ({ kind }) => isYearEnd || (kind !== 'overspending' && kind !== 'weakness'),
-  );
   const medal = awardDowntimeMedal(world);
   const reasons = [
     ...(medal === 'gold' ? [] : [t(`lapse.downtime.${medal}`)]),
-    ...lapses.map((lapse) => describeLapse(world, lapse)),
+    ...listYearFindings(world).map(formatYearFinding),
   ];
   return (
     <SectionCard className="debrief-card year-stack" title={t('budget.title')}>

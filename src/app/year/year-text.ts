@@ -1,8 +1,7 @@
-import { describeUnsafeAct, describeWeakness, localizeEnumValue, toCalendarDate } from '#content';
+import { describeFinding, joinFindingText, nameIncident, toCalendarDate } from '#content';
 import {
   type AnnouncedChange,
   FIRMWARE_MS,
-  getRepairDays,
   getYear,
   getYearScores,
   type IncidentStatus,
@@ -11,10 +10,9 @@ import {
   type World,
   YEAR_MS,
   YEAR_STARTS_AT_MS,
-  type YearLapse,
 } from '#domain';
 import { formatCalendarDate, formatClock, t, translate } from '#i18n';
-import { formatPartName } from '../play/rack-room/part-text.ts';
+import type { Finding } from '#session';
 
 export const toYearDate = (at: number): Date => toCalendarDate(YEAR_STARTS_AT_MS + at);
 
@@ -26,15 +24,7 @@ export const formatDay = (at: number): string =>
 export const formatDayAndTime = (at: number): string =>
   `${formatCalendarDate(toYearDate(at), { weekday: 'short', month: 'short', day: 'numeric' })}, ${formatClock(YEAR_STARTS_AT_MS + at).slice(0, 5)}`;
 
-/** Names an incident's fault and, unless it is shared by the whole cluster, its target. */
-export function formatIncident({ source, faultKind, target, hit }: IncidentStatus): string {
-  if (source === 'change' && faultKind === 'utility') return t('year:story.powerWork', { feed: hit });
-  if (source === 'vendor') return t('year:story.vendorService', { device: hit });
-  const fault = localizeEnumValue('faultKind', faultKind, translate);
-  return target.kind === 'cluster' || faultKind === 'tapeDrive'
-    ? fault
-    : t('year:story.faultOn', { fault, target: formatPartName(hit) });
-}
+export const formatIncident = (incident: IncidentStatus): string => nameIncident(incident, translate);
 
 export const describeChange = ({ kind, dueAt, target }: AnnouncedChange): string =>
   t(`year:change.${kind}.task`, {
@@ -43,28 +33,17 @@ export const describeChange = ({ kind, dueAt, target }: AnnouncedChange): string
     target,
   });
 
-export function describeLapse(world: World, lapse: YearLapse): string {
-  const { rules } = getYear(world);
-  if (lapse.kind === 'backupGap') {
-    const { server, from, to } = lapse.gap;
-    return t('year:lapse.backupGap', {
-      server,
-      from: formatDay(from),
-      to: formatDay(to),
-      days: rules.backupDays ?? 0,
-    });
-  }
-  if (lapse.kind === 'unsafeAct')
-    return `${formatDay(lapse.act.at)}: ${describeUnsafeAct(lapse.act, translate)}`;
-  if (lapse.kind === 'usersDown') return t('year:lapse.usersDown', { count: lapse.users });
-  if (lapse.kind === 'weakness')
-    return t('year:lapse.weakness', { weakness: describeWeakness(lapse.weakness, translate) });
-  if (lapse.kind === 'lateRepair')
-    return t('year:lapse.lateRepair', { fault: formatIncident(lapse.incident), days: getRepairDays(rules) });
-  if (lapse.kind === 'missedChange')
-    return t('year:lapse.missedChange', { change: t(`year:change.${lapse.change.kind}.title`) });
-  return t(`year:lapse.${lapse.kind}`);
-}
+export const formatYearFinding = (finding: Finding): string =>
+  joinFindingText(
+    describeFinding(finding, {
+      translate,
+      formatTime: formatDay,
+      // A year has no par, objectives or causes.
+      formatUserMinutes: String,
+      nameObjective: String,
+      nameCause: String,
+    }),
+  );
 
 /** Returns the headline of a year that is over. */
 export function getYearVerdict(world: World): 'endedEarly' | 'canceled' | 'usersDown' | 'met' | 'missed' {

@@ -1,10 +1,15 @@
-import type { Command } from '#domain';
+import type { Command, YearLapse } from '#domain';
 import type { Problem } from '../repairs/problems.ts';
 import type { Finding, FindingDetail } from './finding-types.ts';
 
 function getProblemId(problem: Problem): string {
   if (problem.kind === 'weakness') return `weakness.${problem.weakness}`;
   return problem.kind === 'fault' ? `fault.${problem.faultKind}` : `damage.${problem.damage}`;
+}
+
+function getLapseId(lapse: YearLapse): string {
+  if (lapse.kind === 'unsafeAct') return `unsafe.${lapse.act.rule}`;
+  return lapse.kind === 'weakness' ? `weakness.${lapse.weakness.weakness}` : `year.${lapse.kind}`;
 }
 
 function getId(detail: FindingDetail, action: Command | null): string {
@@ -33,6 +38,12 @@ function getId(detail: FindingDetail, action: Command | null): string {
       return `${detail.isOverrun ? 'overrun' : 'outage'}.${action?.type}`;
     case 'costlyAction':
       return `outage.${action?.type}`;
+    case 'yearLapse':
+      return getLapseId(detail.lapse);
+    case 'yearOutage': {
+      const { outage } = detail;
+      return outage.kind === 'incident' ? `fault.${outage.incident.faultKind}` : `year.${outage.kind}`;
+    }
     case 'lateRepair':
     case 'waiting':
     case 'wrongDiagnosis':

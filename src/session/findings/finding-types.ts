@@ -1,7 +1,8 @@
-import type { Command, DomainEvent, ScoreReport, UnsafeAct, Weakness } from '#domain';
+import type { Command, DomainEvent, ScoreReport, UnsafeAct, Weakness, YearLapse } from '#domain';
 import type { MissingPart } from '#domain/selectors';
 import type { MailLossCause } from '../counterfactual/counterfactual-types.ts';
 import type { Problem } from '../repairs/problems.ts';
+import type { StoryEvent } from '../year/year-story.ts';
 
 /** What a finding is about. `step` is the first command for it that the run lacks. */
 export type FindingDetail =
@@ -38,6 +39,9 @@ export type FindingDetail =
   | { readonly kind: 'costlyAction'; readonly userMs: number }
   | { readonly kind: 'lateRepair'; readonly fault: DomainEvent }
   | { readonly kind: 'waiting'; readonly userMs: number; readonly isCase: boolean }
+  /** `days` is the contract's limit for a repair or between backups. */
+  | { readonly kind: 'yearLapse'; readonly lapse: YearLapse; readonly days: number }
+  | { readonly kind: 'yearOutage'; readonly outage: StoryEvent }
   | { readonly kind: 'wrongDiagnosis'; readonly diagnosis: NonNullable<ScoreReport['diagnosis']> };
 
 /** One thing that a trainee did wrong or left undone. It explains the verdict, and does not change it. */

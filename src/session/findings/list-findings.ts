@@ -14,6 +14,7 @@ import {
   listUndoneObjectives,
   namesOnlyConsequence,
 } from './open-work.ts';
+import { listYearFindings } from './year-findings.ts';
 
 function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): readonly Finding[] {
   const losses = (dataLoss ? listMailLossCauses(session) : []).map((loss) =>
@@ -51,12 +52,13 @@ function removeRepeats(findings: readonly Finding[]): readonly Finding[] {
 }
 
 /**
- * Lists the findings of a lab or case, the one that mattered most first (F1). What kept a run from being completed
+ * Lists the findings of a lab, case or year, the one that mattered most first (F1). What kept a run from being completed
  * precedes unsafe work, then unfinished work, and then downtime. Until `replays` are available, the list can be
  * shorter, but it never begins differently.
  */
 export function listFindings(session: Session, replays: Replays | null): readonly Finding[] {
-  if (getLevelActivity(session.level).score !== 'downtime') return [];
+  const { score } = getLevelActivity(session.level);
+  if (score !== 'downtime') return score === 'year' ? listYearFindings(session.frame().world) : [];
   const report = session.report();
   const conduct = listConduct(session, report);
   const causes = listOpenCauses(session);

@@ -15,18 +15,15 @@ import { sumOf } from '../scoring/allowances.ts';
 type UnlistedCause = 'ownWork' | 'fullLogDrive' | 'other';
 
 /** One thing that happened in a year, with the minutes of the downtime budget that it used. */
-export type StoryItem = {
-  readonly id: string;
-  readonly at: number;
-  readonly minutes: number;
-  /** The downtime that it caused. */
-  readonly entries: readonly BudgetEntry[];
-} & (
+export type StoryEvent = { readonly id: string; readonly at: number; readonly minutes: number } & (
   | { readonly kind: 'incident'; readonly incident: IncidentStatus }
   | { readonly kind: 'change'; readonly change: AnnouncedChange }
   | { readonly kind: 'proposal'; readonly proposal: Proposal }
   | { readonly kind: UnlistedCause }
 );
+
+/** An event with the downtime that it caused. */
+export type StoryItem = StoryEvent & { readonly entries: readonly BudgetEntry[] };
 
 /** Outages that are at most this far apart belong to the same piece of work. */
 const SAME_WORK_MS = hours(6);

@@ -1,0 +1,60 @@
+import {
+  awardDowntimeMedal,
+  getRepairDays,
+  getYear,
+  getYearScores,
+  listYearLapses,
+  type World,
+  YEAR_MS,
+  type YearLapse,
+} from '#domain';
+import { listYearStory } from '../year/year-story.ts';
+import { createFinding } from './create-finding.ts';
+import type { Finding } from './finding-types.ts';
+
+function toFinding(world: World, lapse: YearLapse): Finding {
+  const { rules } = getYear(world);
+  const create = (at?: number, days = 0) =>
+    createFinding({ kind: 'yearLapse', lapse, days }, at === undefined ? undefined : { at });
+  switch (lapse.kind) {
+    case 'lateRepair':
+      return create(lapse.incident.at, getRepairDays(rules));
+    case 'backupGap':
+      return create(lapse.gap.from, rules.backupDays);
+    case 'missedChange':
+      return create(lapse.change.dueAt);
+    case 'unsafeAct':
+      return create(lapse.act.at);
+    default:
+      return create();
+  }
+}
+
+/** Lists the costliest outages, up to the one without which the year would have met its target. */
+function listOutages(world: World): readonly Finding[] {
+  if (awardDowntimeMedal(world) === 'gold') return [];
+  const { downtimeMinutes, targetMinutes } = getYearScores(world);
+  const findings: Finding[] = [];
+  let excess = downtimeMinutes - targetMinutes;
+  for (const item of listYearStory(world).toSorted((a, b) => b.minutes - a.minutes)) {
+    if (excess <= 0 || item.minutes === 0) break;
+    excess -= item.minutes;
+    const { entries, ...outage } = item;
+    findings.push(createFinding({ kind: 'yearOutage', outage }, { at: entries[0]?.from ?? item.at }));
+  }
+  return findings;
+}
+
+/** Lists the findings of a year so far. Users left down and lost mail precede downtime, and the other lapses follow. */
+export function listYearFindings(world: World): readonly Finding[] {
+  // Money and weaknesses count only as they are at the end of the year.
+  const lapses = listYearLapses(world).filter(
+    ({ kind }) => world.now >= YEAR_MS || (kind !== 'overspending' && kind !== 'weakness'),
+  );
+  const isGrave = ({ kind }: YearLapse) => kind === 'usersDown' || kind === 'lostMail';
+  return [
+    ...lapses.filter(isGrave).map((lapse) => toFinding(world, lapse)),
+    ...listOutages(world),
+    ...lapses.filter((lapse) => !isGrave(lapse)).map((lapse) => toFinding(world, lapse)),
+  ];
+}
