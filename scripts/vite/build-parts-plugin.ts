@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
+import { getTranslationPart } from '../../src/i18n/translation-parts.ts';
 import { BUILD_PARTS_FILE, type BuildPart, type BuildParts } from '../../src/lms/build-parts.ts';
 import { type Chunk, ChunkGraph } from './chunk-graph.ts';
 
@@ -42,6 +43,8 @@ function findOwner(id: string): Owner | undefined {
   if (source === 'learning-path') return `module/${key}`;
   // A custom level can use the presets. The files of the built-in levels are only the editor's templates.
   if (source === 'level-files') return key === 'presets' ? 'custom-levels' : 'none';
+  const [, namespace = ''] = /\/locales\/\w+\/([\w-]+)\.json$/.exec(normalizePath(id)) ?? [];
+  if (getTranslationPart(namespace) === 'instructor') return 'none';
   return LAZY_PATHS.find(([path]) => normalizePath(id).startsWith(APP + path))?.[1];
 }
 

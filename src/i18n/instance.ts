@@ -49,7 +49,7 @@ export async function initI18n(language: LanguageId, contentLoader?: ContentLoad
   await setLanguage(language);
 }
 
-/** Loads translations, by default all that remain after startup. Any later language change loads them too. */
+/** Loads translations, by default all that a learner needs. Any later language change loads them too. */
 export async function loadTranslations(
   parts: readonly TranslationPart[] = ['game', 'handbook'],
 ): Promise<void> {

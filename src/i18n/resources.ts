@@ -60,6 +60,7 @@ import type roster from './locales/en/roster.json';
 import type sandbox from './locales/en/sandbox.json';
 import type shift from './locales/en/shift.json';
 import type study from './locales/en/study.json';
+import type teachingNotes from './locales/en/teaching-notes.json';
 import type teams from './locales/en/teams.json';
 import type thenAndNow from './locales/en/then-and-now.json';
 import type timeline from './locales/en/timeline.json';
@@ -132,6 +133,7 @@ export interface Resources {
   'exam-session': typeof examSession;
   presenter: typeof presenter;
   handout: typeof handout;
+  'teaching-notes': typeof teachingNotes;
   teams: typeof teams;
   timetable: typeof timetable;
   roster: typeof roster;

@@ -53,6 +53,8 @@ it('prints the handouts and instructor notes of a course', async () => {
   await page.getByText('w32tm /resync').waitFor();
   // Only the level's source files contain this faulty run.
   await page.getByText('Dismount a store: EVS1').waitFor();
+  await page.getByText('The trainee’s debrief says:').first().waitFor();
+  await page.getByText('Simulating the common mistakes').waitFor({ state: 'detached' });
   expect(await findScreenProblems(page, 'instructor notes')).toEqual([]);
   await page.getByRole('link', { name: 'Back to course' }).press('Enter');
   await page.waitForURL(/\/course$/);
@@ -60,5 +62,13 @@ it('prints the handouts and instructor notes of a course', async () => {
   await page.goto(`${server.url}/#/trainer/${course.activities[1]}/handout`);
   await page.getByRole('link', { name: 'Back to class' }).waitFor();
   expect(await titles.allTextContents()).toEqual(['A node is down after a restart']);
+
+  const core = await CourseClient.create(instructor, [
+    '55-design-small-office',
+    '55-design-small-office.year',
+  ]);
+  await page.goto(`${server.url}/#/trainer/${core.record.id}/notes`);
+  await page.getByRole('listitem').getByText('Both nodes lose power together').first().waitFor();
+  await page.getByText('Why buy spares before anything has failed?').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

@@ -1,23 +1,34 @@
+import { readFileSync } from 'node:fs';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { I18nextProvider } from 'react-i18next';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import type { HandoutLevel } from '#api';
 import { rows } from '#domain/selectors';
 import { i18n, initI18n, type LanguageId, loadTranslations } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
+import { exhaust } from '#kernel';
 import { type LevelText, withFallbackTexts } from '#levels';
 import { fillRunPlaceholders, getInitialWorld } from '#session';
 import { getAddressPlan } from '../../../src/app/classroom/instructor/handout/address-plan.ts';
 import { getCabling } from '../../../src/app/classroom/instructor/handout/cabling.ts';
 import { listCommonMistakes } from '../../../src/app/classroom/instructor/handout/common-mistakes.ts';
+import {
+  explainFaultyRun,
+  listUnexplainedRuns,
+} from '../../../src/app/classroom/instructor/handout/explain-faulty-run.ts';
 import { isTroubleshootingLab } from '../../../src/app/classroom/instructor/handout/lab-scripts.ts';
 import { LabSheet } from '../../../src/app/classroom/instructor/handout/lab-sheet.tsx';
 import { listDiscussionQuestions } from '../../../src/app/classroom/instructor/handout/teaching-notes.ts';
+import { findWrittenNotes } from '../../../src/app/classroom/instructor/handout/written-notes.ts';
 import { layOutDiagram, SOCKET } from '../../../src/app/play/print/diagram-layout.ts';
 import { CodeText } from '../../../src/app/shell/code-text.tsx';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { currentLabIds, findForeignTerms } from '../../support/current-labs.ts';
+import { readLocaleFile } from '../../support/locale-files.ts';
+import { sample } from '../../support/sample.ts';
 
 const ids = listBuiltInLevelIds();
 
@@ -47,7 +58,7 @@ const listSecrets = ({ twists = {}, causes = {}, tempting = {}, objectives }: Le
 
 async function selectLanguage(language: LanguageId): Promise<void> {
   await initI18n(language);
-  await loadTranslations();
+  await loadTranslations(['game', 'handbook', 'instructor']);
 }
 
 describe.each(contentLanguageIds)('the handouts in %s', (language) => {
@@ -74,6 +85,73 @@ describe.each(contentLanguageIds)('the handouts in %s', (language) => {
     const mistakes = listCommonMistakes(level, text);
     expect(mistakes.length).toBeGreaterThan(0);
     expect(listDiscussionQuestions(level, text, mistakes).questions.length).toBeGreaterThan(1);
+  });
+});
+
+const core: readonly string[] = parse(
+  readFileSync(new URL('../../../courses/core.yaml', import.meta.url), 'utf8'),
+).activities.map(({ lab }: { readonly lab: string }) => lab);
+
+const explain = (level: HandoutLevel): ReadonlyMap<string, string> =>
+  new Map(listUnexplainedRuns(level).map((run) => [run.id, exhaust(explainFaultyRun(level, run)) ?? '']));
+
+describe.each(contentLanguageIds)('the notes for the core course in %s', (language) => {
+  beforeAll(() => selectLanguage(language));
+
+  it.each(core)('give the background of %s, and answer likely questions', (id) => {
+    expect(findWrittenNotes(id)?.questions.length).toBeGreaterThanOrEqual(3);
+  });
+
+  it.each(core.filter((id) => ids.includes(id)))(
+    'explain every mistake in %s, to the instructor only',
+    (id) => {
+      const level = getBuiltInLevel(id);
+      const { background, questions, mistakes: written } = findWrittenNotes(id) ?? expect.fail(id);
+      const mistakes = listCommonMistakes(level, textOf(level, language), {
+        written,
+        derived: explain(level),
+      });
+      expect(mistakes.filter(({ reason, explanation }) => !reason?.text && explanation === null)).toEqual([]);
+      const reasons = mistakes.flatMap(({ reason }) => (reason?.source === 'written' ? reason.text : []));
+      const texts = [background, ...questions.map(({ answer }) => answer), ...reasons].map(toMarkup);
+      const [handout, notes] = [render(level, false), render(level, true)];
+      expect(texts.filter((one) => !notes.includes(one) || handout.includes(one))).toEqual([]);
+    },
+  );
+});
+
+describe('the explanation of a mistake', () => {
+  beforeAll(() => selectLanguage('en'));
+
+  it('is written only for a faulty run that exists', () => {
+    for (const [id, notes] of Object.entries(readLocaleFile('en', 'teaching-notes').levels))
+      if ('mistakes' in notes)
+        expect(getBuiltInLevel(id).blunders.map((run) => run.id)).toEqual(
+          expect.arrayContaining(Object.keys(notes.mistakes)),
+        );
+  });
+
+  it.each(sample(currentLabIds, 4))('in %s mentions no other product', (id) => {
+    const texts = [...explain(getBuiltInLevel(id)).values()];
+    expect(texts).not.toContain('');
+    expect(findForeignTerms(texts)).toEqual([]);
+  });
+
+  it.each([
+    ['01-first-cluster', 'one-feed', /NODE1 does not have two working power feeds/],
+    ['05-a-log-that-lies', 'reads-for-long', /Find the cause sooner/],
+    [
+      '06-somebody-elses-cluster',
+      'overlooks-exchange',
+      /Exchange was not installed on NODE2.*Install Exchange/,
+    ],
+    ['63-dead-storage-path', 'only-reseats', /The cable between HBA1 on NODE1 and FC-SW1 had failed/],
+  ])('is derived for a new faulty run in %s', (id, runId, expected) => {
+    const built = getBuiltInLevel(id);
+    const blunders = built.blunders.flatMap((run) => (run.id === runId ? { ...run, id: 'new' } : []));
+    const level = { ...built, blunders };
+    const [mistake] = listCommonMistakes(level, textOf(level, 'en'), { derived: explain(level) });
+    expect(mistake?.reason).toEqual({ source: 'debrief', text: expect.stringMatching(expected) });
   });
 });
 

@@ -4,6 +4,7 @@ import { formatNumber, i18n, t, translate } from '#i18n';
 import type { CompiledScriptStep, FaultyRun, LevelText, ScriptedMistake } from '#levels';
 import { getBill, getLevelActivity } from '#session';
 import { formatDollars } from '../../../shell/design-scores-text.ts';
+import type { WrittenMistake } from './written-notes.ts';
 
 /** A mistake that trainees make, and its consequence. */
 export interface CommonMistake {
@@ -15,6 +16,8 @@ export interface CommonMistake {
   readonly consequence: string;
   /** The level author's explanation, in the language of the level. */
   readonly explanation: string | null;
+  /** The reasoning from the written notes, or else what the trainee's debrief says about the run. */
+  readonly reason: { readonly source: 'written' | 'debrief'; readonly text: string } | null;
 }
 
 const MAX_LISTED_STEPS = 3;
@@ -97,8 +100,24 @@ function describeConsequence({ outcome, medal, loss, refused, unmet }: FaultyRun
     .join(' ');
 }
 
-/** Lists the level's faulty runs that have a known consequence, starting with those that it explains. */
-export function listCommonMistakes(level: HandoutLevel, text: LevelText): readonly CommonMistake[] {
+/** The explanations that do not come from the level, by the ID of the faulty run. */
+export interface MistakeNotes {
+  readonly written?: ReadonlyMap<string, WrittenMistake> | undefined;
+  readonly derived?: ReadonlyMap<string, string> | undefined;
+}
+
+function findReason(id: string, { written, derived }: MistakeNotes): CommonMistake['reason'] {
+  const [why, finding] = [written?.get(id)?.why, derived?.get(id)];
+  if (why !== undefined) return { source: 'written', text: why };
+  return finding === undefined ? null : { source: 'debrief', text: finding };
+}
+
+/** Lists the level's faulty runs that have an explanation or a known consequence. The tempting ones come first. */
+export function listCommonMistakes(
+  level: HandoutLevel,
+  text: LevelText,
+  notes: MistakeNotes = {},
+): readonly CommonMistake[] {
   const runs: readonly (ScriptedMistake & Partial<FaultyRun>)[] = level.blunders ?? level.tempting ?? [];
   const isDesign = getLevelActivity(level).score === 'design';
   const describe = (expected: FaultyRun['expect']) =>
@@ -106,7 +125,7 @@ export function listCommonMistakes(level: HandoutLevel, text: LevelText): readon
       ? t('handout:challenge.noMedal')
       : describeConsequence(expected, text);
   const listActions = (run: ScriptedMistake) => {
-    const written = text.mistakes?.[run.id];
+    const written = text.mistakes?.[run.id] ?? notes.written?.get(run.id)?.action;
     return written === undefined ? (isDesign ? describeDesign : describeActions)(level, run) : [written];
   };
   return runs
@@ -116,15 +135,18 @@ export function listCommonMistakes(level: HandoutLevel, text: LevelText): readon
       actions: listActions(run),
       consequence: run.expect === undefined ? '' : describe(run.expect),
       explanation: text.tempting?.[run.id] ?? null,
+      reason: findReason(run.id, notes),
     }))
     .filter(
-      ({ actions, consequence, explanation }) =>
-        explanation !== null || (actions.length > 0 && consequence !== ''),
+      ({ actions, consequence, explanation, reason }) =>
+        explanation !== null || reason !== null || (actions.length > 0 && consequence !== ''),
     )
     .filter(
       (one, index, all) =>
         one.explanation !== null ||
-        all.findIndex(({ actions }) => actions.join() === one.actions.join()) === index,
+        all.findIndex(
+          ({ actions, reason }) => actions.join() === one.actions.join() && reason?.text === one.reason?.text,
+        ) === index,
     )
     .sort((a, b) => Number(a.explanation === null) - Number(b.explanation === null));
 }

@@ -10,7 +10,10 @@ import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { LabSheet } from './lab-sheet.tsx';
 import { TimetableSheet } from './timetable-sheet.tsx';
+import { useDerivedExplanations } from './use-derived-explanations.ts';
 import '../../../play/print/handout.css';
+
+const NO_LEVELS: readonly HandoutLevel[] = [];
 
 /** Classes from earlier releases store a level without its course map details. */
 function withCourseMetadata(level: HandoutLevel): HandoutLevel {
@@ -25,6 +28,7 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
   const isForInstructor = view === 'notes';
   const call = classRoutes.listLevels({ id: classId, query: { faultyRuns: isForInstructor } });
   const { data, problem } = useInstructorQuery(call);
+  const derived = useDerivedExplanations((isForInstructor && data?.levels) || NO_LEVELS);
   if (data === undefined)
     return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
   const { title, isCourse, levels, activities } = data;
@@ -47,6 +51,11 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
             </LinkButton>
           </div>
           <p className="app-text">{t(levels.length === 0 ? 'noLabs' : `lead.${view}`)}</p>
+          <p className="class-quiet" role="status">
+            {isForInstructor &&
+              derived.length < levels.length &&
+              t('mistakes.preparing', { number: derived.length + 1, total: levels.length })}
+          </p>
           <ApiErrorNotice problem={problem} />
         </header>
         {hasTimetable && <TimetableSheet title={title} activities={activities} />}
@@ -60,6 +69,7 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
               context={context}
               plannedMinutes={labs[index]?.settings.minutes}
               isForInstructor={isForInstructor}
+              derived={derived[index]}
             />
           );
         })}

@@ -5,8 +5,14 @@ import { getLevelActivity } from '#session';
 import { SheetSection, StepList } from '../../../play/print/sheet-section.tsx';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { ReferenceDesigns } from './challenge-brief.tsx';
-import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
+import {
+  type CommonMistake,
+  describeStep,
+  listCommonMistakes,
+  type MistakeNotes,
+} from './common-mistakes.ts';
 import { listCauseGroups, listDiscussionQuestions, listSolutionSteps } from './teaching-notes.ts';
+import { findWrittenNotes, type WrittenNotes } from './written-notes.ts';
 
 interface Props {
   readonly level: HandoutLevel;
@@ -14,15 +20,52 @@ interface Props {
 }
 
 /** The sections that only the instructor's copy of a handout contains. */
-export function InstructorNotes({ level, text }: Props) {
-  const mistakes = listCommonMistakes(level, text);
+export function InstructorNotes({ level, text, derived }: Props & Pick<MistakeNotes, 'derived'>) {
+  const { t } = useTranslation('handout');
+  const notes = findWrittenNotes(level.id);
+  const mistakes = listCommonMistakes(level, text, { written: notes?.mistakes, derived });
+  // A year has no objectives, solution or faulty runs.
+  const isScripted = !getLevelActivity(level).isGenerated;
   return (
     <>
-      <Solution level={level} text={text} />
-      <Causes level={level} text={text} />
-      <Mistakes level={level} text={text} mistakes={mistakes} />
-      <Discussion level={level} text={text} mistakes={mistakes} />
+      {notes && (
+        <SheetSection title={t('background')}>
+          <p>
+            <CodeText text={notes.background} />
+          </p>
+        </SheetSection>
+      )}
+      {isScripted && (
+        <>
+          <Solution level={level} text={text} />
+          <Causes level={level} text={text} />
+          <Mistakes level={level} text={text} mistakes={mistakes} />
+        </>
+      )}
+      {notes && <LikelyQuestions questions={notes.questions} />}
+      {isScripted && <Discussion level={level} text={text} mistakes={mistakes} />}
     </>
+  );
+}
+
+function LikelyQuestions({ questions }: Pick<WrittenNotes, 'questions'>) {
+  const { t } = useTranslation('handout');
+  const items = questions.map(({ question, answer }) => (
+    <div key={question}>
+      <p>
+        <strong>
+          <CodeText text={question} />
+        </strong>
+      </p>
+      <p>
+        <CodeText text={answer} />
+      </p>
+    </div>
+  ));
+  return (
+    <SheetSection title={t('questions.likely')} canSplit>
+      <StepList className="handout-steps handout-questions" steps={items} />
+    </SheetSection>
   );
 }
 
@@ -93,10 +136,10 @@ function Mistakes({ level, text, mistakes }: Props & { readonly mistakes: readon
   return (
     <SheetSection title={t('mistakes.title')} canSplit>
       <ul className="handout-list">
-        {mistakes.map(({ id, variant, actions, consequence, explanation }) => (
+        {mistakes.map(({ id, variant, actions, consequence, explanation, reason }) => (
           <li key={id}>
-            {explanation === null ? (
-              <p>{actions.join(' ')}</p>
+            {explanation === null || reason !== null ? (
+              actions.length > 0 && <p>{actions.join(' ')}</p>
             ) : (
               <p lang={text.lang}>
                 <CodeText text={`${text.mistakes?.[id] ?? ''} ${explanation}`.trim()} />
@@ -108,6 +151,17 @@ function Mistakes({ level, text, mistakes }: Props & { readonly mistakes: readon
                 <span lang={text.lang}>
                   <CodeText text={variant} />
                 </span>
+              </p>
+            )}
+            {reason !== null && (
+              <p>
+                <strong>{t(`mistakes.${reason.source}`)}</strong>{' '}
+                {explanation !== null && (
+                  <span lang={text.lang}>
+                    <CodeText text={`${explanation} `} />
+                  </span>
+                )}
+                <CodeText text={reason.text} />
               </p>
             )}
             {consequence !== '' && (
@@ -129,6 +183,7 @@ function Discussion({ level, text, mistakes }: Props & { readonly mistakes: read
   const items = questions.map(({ prompt, subject, answer }) => {
     const isGenerated = prompt === 'mistake' && !Object.values(text.mistakes ?? {}).includes(subject);
     const lang = isGenerated ? undefined : text.lang;
+    const isAuthored = prompt !== 'mistake' || mistakes.some(({ explanation }) => explanation === answer);
     return (
       <div key={subject}>
         <p>
@@ -139,7 +194,7 @@ function Discussion({ level, text, mistakes }: Props & { readonly mistakes: read
         </p>
         <p>
           {t('questions.answer')}{' '}
-          <span lang={mistakes.some((one) => one.consequence === answer) ? undefined : text.lang}>
+          <span lang={isAuthored ? text.lang : undefined}>
             <CodeText text={answer} />
           </span>
         </p>

@@ -16,6 +16,7 @@ import { getCabling } from './cabling.ts';
 import { MedalLimitTable } from './challenge-brief.tsx';
 import { InstructorNotes } from './instructor-notes.tsx';
 import { isTroubleshootingLab } from './lab-scripts.ts';
+import type { DerivedExplanations } from './use-derived-explanations.ts';
 
 interface Props {
   readonly level: HandoutLevel;
@@ -24,14 +25,15 @@ interface Props {
   /** The lab's duration in the course, which replaces the level's own estimate. */
   readonly plannedMinutes?: number | undefined;
   readonly isForInstructor: boolean;
+  readonly derived?: DerivedExplanations | undefined;
 }
 
 /** One lab's trainee handout, or the instructor notes, which add the solution and teaching material. */
-export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Props) {
+export function LabSheet({ level, context, plannedMinutes, isForInstructor, derived }: Props) {
   const { t, i18n } = useTranslation('handout');
   const text = getLocalizedLevelText(level, i18n.language);
   if (text === null) return null;
-  const { score, isGenerated } = getLevelActivity(level);
+  const { score } = getLevelActivity(level);
   const Task = tasks[score];
   return (
     <article className="handout-sheet">
@@ -65,7 +67,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
           ))}
         </div>
       </SheetSection>
-      {isForInstructor && !isGenerated && <InstructorNotes level={level} text={text} />}
+      {isForInstructor && <InstructorNotes level={level} text={text} derived={derived} />}
     </article>
   );
 }

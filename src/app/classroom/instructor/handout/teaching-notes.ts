@@ -118,6 +118,10 @@ export function listDiscussionQuestions(
   const causes = listCauseGroups(level, text).flatMap((group) => group.causes);
   const simplest = mistakes.toSorted((a, b) => a.actions.join().length - b.actions.join().length);
   const explained = mistakes.filter(({ explanation }) => explanation !== null);
+  // Without the author's explanations, one mistake is enough, because the notes list them all.
+  const example =
+    mistakes.find(({ reason }) => reason?.source === 'written') ??
+    simplest.find(({ actions }) => actions.length > 0);
   return {
     questions: [
       ...[
@@ -131,9 +135,12 @@ export function listDiscussionQuestions(
         ),
         ask(
           'mistake',
-          (explained.length > 0 ? explained : simplest.slice(0, 1)).map((one) => [
+          (explained.length > 0 ? explained : [example ?? []].flat()).map((one) => [
             one.actions.join(' '),
-            one.explanation ?? one.consequence,
+            one.explanation ??
+              [one.reason?.source === 'written' && one.reason.text, one.consequence]
+                .filter(Boolean)
+                .join(' '),
           ]),
         ),
       ].flatMap((questions) => questions.slice(0, MAX_PER_PROMPT)),
