@@ -1,6 +1,8 @@
+import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { joinClass, readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
@@ -8,11 +10,46 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const fixture = setUpServerAndBrowser();
 
+const QUIZ = {
+  quiz: 'Storage',
+  topics: [],
+  questionIds: ['284-extra-tape-for-auditors', '284-successful-restore-changes-nothing'],
+  questions: 2,
+  minutes: 10,
+};
+
+/** Reviews the quiz that follows the lab, and then returns to the lab's prediction through the activity list. */
+async function reviewQuizAndReturn(page: Page, course: CourseClient, benedikt: CourseTrainee): Promise<void> {
+  const advanceTo = async (text: string) => {
+    await page.keyboard.press('PageDown');
+    await page.getByText(text).waitFor();
+  };
+  await course.setState(1, 'current');
+  const candidate = new Candidate(fixture.server.url, 'Benedikt').setToken(
+    (await benedikt.enter(course.activities[1])).token,
+  );
+  await candidate.begin();
+  await page.getByText('close the activity on the Teach page').waitFor();
+  await course.setState(1, 'closed');
+  await page.getByText('Its review starts on the next slide').waitFor();
+  await advanceTo('Quiz review: 1 of 2');
+  expect(await page.locator('[data-highlighted="true"]').count()).toBe(0);
+  await advanceTo('Answered correctly: 0 of 1');
+  expect(await findScreenProblems(page, 'quiz review')).toEqual([]);
+
+  await page.getByLabel('Activity').selectOption({ index: 0 });
+  await page.getByText('Slide 1 of').waitFor();
+  await advanceTo('Voting has closed. Votes: 1 of 2');
+}
+
 it('the presenter leads from the join code through a vote and a lab to the debrief', async () => {
   const { server, browser } = fixture;
   const api = new InstructorClient(server.url);
   await api.signIn(server.password);
-  const course = await CourseClient.create(api, [{ lab: '00-first-five-minutes', introduction: 'quorum' }]);
+  const course = await CourseClient.create(api, [
+    { lab: '00-first-five-minutes', introduction: 'quorum' },
+    QUIZ,
+  ]);
   const teach = await signInAsInstructor(browser, server);
   await teach.goto(`${server.url}/#/trainer/${course.record.id}/teach`);
   const [page] = await Promise.all([
@@ -53,7 +90,8 @@ it('the presenter leads from the join code through a vote and a lab to the debri
   await anna.context().close();
 
   await course.setState(0, 'current');
-  await (await CourseTrainee.join(server.url, pin, 'Benedikt')).play(course.activities[0], 1, true);
+  const benedikt = await CourseTrainee.join(server.url, pin, 'Benedikt');
+  await benedikt.play(course.activities[0], 1, true);
   await page.locator('li', { hasText: /^Finished1$/ }).waitFor();
   await pressUntil('PageDown', 'To show the class debrief, close the lab');
   await (await CourseTrainee.join(server.url, pin, 'Cleo')).play(course.activities[0], 1, false);
@@ -80,4 +118,5 @@ it('the presenter leads from the join code through a vote and a lab to the debri
   await tabAndPress(slide);
   await teach.waitForURL(/#\/learn\/.+present/);
   await teach.getByRole('heading', { name: title }).waitFor();
+  await reviewQuizAndReturn(page, course, benedikt);
 });

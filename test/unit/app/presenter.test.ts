@@ -6,6 +6,7 @@ import {
   pollSchema,
   type ReviewedRun,
 } from '#classroom';
+import type { ExamQuestion, QuestionStatistics } from '#exam';
 import { initI18n, loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -21,9 +22,14 @@ import {
   findAdjacentSlide,
   followLesson,
   getPresentedStage,
+  listAnsweredVotes,
   listClosedVotes,
   type PresentedStage,
 } from '../../../src/app/classroom/instructor/presenter/position.ts';
+import {
+  listQuizContents,
+  tallyOptions,
+} from '../../../src/app/classroom/instructor/presenter/quiz-review.ts';
 import { findSlide, getPoll, listSlides } from '../../../src/app/classroom/instructor/presenter/slides.ts';
 import { tallyObjectives } from '../../../src/app/classroom/instructor/presenter/tallies.ts';
 import { getRunHighlights, haveSameCauses } from '../../../src/app/classroom/instructor/run-highlights.ts';
@@ -122,6 +128,31 @@ describe('polls', () => {
     expect([countPolls('progress', -1), countPolls('join', 1)]).toEqual([0, 0]);
   });
 
+  it('stay closed when an activity starts, and in a window that finds their ballots on the server', () => {
+    const slides = listSlides(readLearningModules()[0], [{ kind: 'ready' }]);
+    const counts = slides
+      .flatMap((slide) => getPoll(slide) ?? [])
+      .map((poll) => ({ ...poll, choice: 'a', votes: 1 }));
+    const closedVotes = listAnsweredVotes({ activityId: 'a', slides }, counts.slice(0, 1));
+    const vote = slides.findIndex((slide) => getPoll(slide) !== null);
+    expect(closedVotes).toEqual([`a/${slides[vote]?.id}`]);
+    const slide = findSlide(slides, slides[vote - 1]?.id ?? '');
+    const shown = {
+      activities: [lab('a')],
+      activityId: 'a',
+      stage: 'current',
+      slides,
+      slide,
+      closedVotes,
+    } as const;
+    expect(findAdjacentSlide(shown, 1)?.slideId).toMatch(/distribution$/);
+    const position = { activityId: 'a', slideId: 'join', followed: 0, closedVotes };
+    expect(followLesson(gradebookOf([lab('a', { state: 'current' })], 1), position)).toMatchObject({
+      followed: 1,
+      closedVotes,
+    });
+  });
+
   it('are renewed while they are shown, and closed as soon as the server is reachable', async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
@@ -138,6 +169,68 @@ describe('polls', () => {
     isOnline = true;
     await vi.advanceTimersByTimeAsync(60_000);
     expect(received).toEqual(['POST', 'POST', 'DELETE']);
+  });
+});
+
+describe('the review of a quiz', () => {
+  const ids = ['a', 'b', 'c', 'd'];
+  const byId = (prefix: string) => Object.fromEntries(ids.map((id) => [id, `${prefix} ${id}`]));
+  const text = { question: 'Which?', options: byId('Option'), why: byId('Because') };
+  const answered = (
+    id: string,
+    fields: Partial<QuestionStatistics>,
+    kind: ExamQuestion['kind'] = 'single',
+  ) => ({
+    item: {
+      id,
+      kind,
+      objective: '',
+      options: ids.map((one) => ({ id: one, isRight: one === 'a' })),
+      text: {},
+    },
+    asked: 10,
+    correct: 4,
+    unanswered: 0,
+    isWithdrawn: false,
+    counts: [[4], [5], [1], [0]],
+    ...fields,
+  });
+  const review = (...questions: QuestionStatistics[]) =>
+    listQuizContents({ papers: 10, questions, labs: [] });
+
+  it('begins with the question that the most trainees missed, and omits a withdrawn one', () => {
+    const contents = review(
+      answered('rare', { asked: 1, correct: 0 }),
+      answered('withdrawn', { correct: 0, isWithdrawn: true }),
+      answered('common', {}),
+    );
+    expect(contents.map(({ statistics, showsAnswer }) => `${statistics.item.id} ${showsAnswer}`)).toEqual([
+      'common false',
+      'common true',
+      'rare false',
+      'rare true',
+    ]);
+  });
+
+  it('shows the distribution first, and then the key with its explanations', () => {
+    const [before = [], after = []] = review(answered('q', {})).map((one) => tallyOptions(one, text));
+    expect(before.filter(({ isHighlighted, note }) => isHighlighted || note)).toEqual([]);
+    expect(before.find(({ id }) => id === 'b')?.count).toBe(5);
+    expect(after.map(({ label }) => label)).toEqual(before.map(({ label }) => label));
+    expect(after.filter(({ isHighlighted }) => isHighlighted)).toMatchObject([
+      { id: 'a', count: 4, note: 'Correct. Because a' },
+    ]);
+  });
+
+  it('puts a sequence in order only with the answer', () => {
+    const counts = ids.map((_, row) => ids.map((__, column) => (row === column ? 7 : 1)));
+    const [before = [], after = []] = review(answered('q', { counts }, 'sequence')).map((one) =>
+      tallyOptions(one, text),
+    );
+    expect(before.map(({ id }) => id)).not.toEqual(ids);
+    expect(after.map(({ label, count }) => `${label} ${count}`)).toEqual(
+      ids.map((id, index) => `${index + 1}. Option ${id} 7`),
+    );
   });
 });
 

@@ -7,10 +7,15 @@ export function BarChart(props: { readonly tallies: readonly Tally[]; readonly t
   const { tallies, total } = props;
   return (
     <ul className="presenter-bars">
-      {tallies.map(({ id, label, count, isHighlighted }) => (
+      {tallies.map(({ id, label, count, isHighlighted, note }) => (
         <li key={id} data-highlighted={isHighlighted}>
           <span>
             <CodeText text={label} />
+            {note !== undefined && (
+              <small>
+                <CodeText text={note} />
+              </small>
+            )}
           </span>
           {total !== null && (
             <>

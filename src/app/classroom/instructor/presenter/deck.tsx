@@ -1,6 +1,7 @@
 import { type LearningModule, loadModule } from 'virtual:learning-path';
 import { Suspense, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { courseRoutes } from '#api';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { findModule } from '../../../platform/progress/course-order.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
@@ -10,7 +11,13 @@ import { ChartSlide, DiscussionSlide, FindingSlide, TimelinesSlide } from './deb
 import { getHint } from './hints.ts';
 import { holdPoll } from './hold-poll.ts';
 import { IntroductionSlide } from './introduction-slide.tsx';
-import { type Direction, findAdjacentSlide, findVoteSlide, listClosedVotes } from './position.ts';
+import {
+  type Direction,
+  findAdjacentSlide,
+  findVoteSlide,
+  listAnsweredVotes,
+  listClosedVotes,
+} from './position.ts';
 import {
   ComparisonSlide,
   JoinSlide,
@@ -18,13 +25,19 @@ import {
   ReadySlide,
   SubmissionsSlide,
 } from './progress-slides.tsx';
+import { QuizSlide } from './quiz-slide.tsx';
 import { findSlide, getPoll, listSlides, type Slide } from './slides.ts';
 import { useClicker } from './use-clicker.ts';
 import { useLabContents } from './use-lab-contents.ts';
 import type { Lesson } from './use-lesson.ts';
+import { useQuizContents } from './use-quiz-contents.ts';
 
 interface LessonProps {
   readonly lesson: Lesson;
+}
+
+interface ModuleProps extends LessonProps {
+  readonly module: LearningModule | undefined;
 }
 
 /** Loads an activity's slides, and shows the current one with the controls for moving between them. */
@@ -37,11 +50,12 @@ export function ActivityDeck({ lesson }: LessonProps) {
   );
   if (loaded === null) return null;
   if (activity.kind === 'lab' && stage !== 'notStarted') return <LabDeck lesson={lesson} {...loaded} />;
+  if (activity.kind === 'quiz' && stage === 'finished') return <QuizDeck lesson={lesson} {...loaded} />;
   const kind = stage === 'notStarted' ? 'ready' : 'submissions';
   return <Deck lesson={lesson} slides={listSlides(loaded.module, [{ kind }])} />;
 }
 
-function LabDeck({ lesson, module }: LessonProps & { readonly module: LearningModule | undefined }) {
+function LabDeck({ lesson, module }: ModuleProps) {
   const { contents, problem } = useLabContents(lesson.activity, lesson.stage === 'finished');
   return (
     <>
@@ -52,10 +66,26 @@ function LabDeck({ lesson, module }: LessonProps & { readonly module: LearningMo
   );
 }
 
+function QuizDeck({ lesson, module }: ModuleProps) {
+  const { contents, problem } = useQuizContents(lesson.gradebook, lesson.activity.id);
+  return (
+    <>
+      <ApiErrorNotice problem={problem?.code === 'noServer' ? null : problem} />
+      <Deck lesson={lesson} slides={listSlides(module, contents)} />
+    </>
+  );
+}
+
 function Deck({ lesson, slides }: LessonProps & { readonly slides: readonly Slide[] }) {
   const { t } = useTranslation('presenter');
   const api = useInstructorApi();
-  const { gradebook, activity, stage, closedVotes, move } = lesson;
+  const { gradebook, activity, stage, closedVotes = [], move } = lesson;
+  // Ballots that arrive after the activity was selected belong to a vote that is still open.
+  const earlier = useResolvedValue(
+    () => api(courseRoutes.countVotes({ id: gradebook.course.id })),
+    activity.id,
+  );
+  const answered = listAnsweredVotes({ activityId: activity.id, slides }, earlier?.ok ? earlier.value : []);
   const slide = findSlide(slides, lesson.slideId);
   const shown = {
     activities: gradebook.activities,
@@ -63,11 +93,15 @@ function Deck({ lesson, slides }: LessonProps & { readonly slides: readonly Slid
     stage,
     slides,
     slide,
-    closedVotes,
+    closedVotes: [...closedVotes, ...answered],
   };
   const vote = findVoteSlide(shown);
-  const step = (direction: Direction) =>
-    move({ ...findAdjacentSlide(shown, direction), closedVotes: listClosedVotes(shown) });
+  const closed = listClosedVotes({ ...shown, closedVotes });
+  // The instructor can leave a distribution by any control, so its vote is recorded as soon as it is shown.
+  useEffect(() => {
+    if (closed.length > closedVotes.length) move({ closedVotes: closed });
+  });
+  const step = (direction: Direction) => move({ ...findAdjacentSlide(shown, direction) });
   useClicker(step);
   const poll = getPoll(slide);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the module and the screen identify the poll
@@ -124,6 +158,8 @@ function SlideView({ lesson, slide }: LessonProps & { readonly slide: Slide }) {
       return <ReadySlide lesson={lesson} />;
     case 'submissions':
       return <SubmissionsSlide lesson={lesson} />;
+    case 'question':
+      return <QuizSlide key={slide.statistics.item.id} content={slide} />;
     case 'objectives':
       return <ObjectivesSlide title={activity.name} content={slide} />;
     case 'designs':

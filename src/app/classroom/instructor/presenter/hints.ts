@@ -7,6 +7,9 @@ export function getHint(shown: ShownSlide) {
   if (slide.kind === 'introduction')
     return slide.step === 'vote' || slide.step === 'distribution' ? slide.step : 'keys';
   if (slide.kind === 'loading') return 'keys';
+  if (slide.kind === 'question' && !slide.showsAnswer) return 'question';
+  if (slide.kind === 'submissions' && slide.isReviewHeld) return 'reviewHeld';
+  if (slide.kind === 'submissions' && next?.kind === 'question') return 'review';
   if (next !== undefined) return 'snapshot' in slide && next.kind !== 'years' ? 'debrief' : 'keys';
   if (stage === 'notStarted' || stage === 'extended') return stage;
   if (stage !== 'finished') return slide.kind === 'submissions' ? 'openExam' : 'openLab';

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { type CourseActivity, type Gradebook, getCutoff } from '#classroom';
+import { type CourseActivity, type Gradebook, getCutoff, type VoteCounts } from '#classroom';
 import { type ActivityStage, getActivityStage } from '../../trainee/activity-stage.ts';
 import { getAgenda } from '../course/agenda.ts';
-import { JOIN_SLIDE, PROGRESS_SLIDE, type Slide } from './slides.ts';
+import { getPoll, JOIN_SLIDE, PROGRESS_SLIDE, type Slide } from './slides.ts';
 
 export const positionSchema = z.object({
   activityId: z.string(),
@@ -29,8 +29,9 @@ export function followLesson({ course, activities }: Gradebook, position: Positi
   if (position?.followed === followed && activities.some(({ id }) => id === position.activityId))
     return position;
   const { reached, next = activities[0] } = getAgenda(activities);
-  if (reached !== undefined) return { activityId: reached.id, slideId: PROGRESS_SLIDE, followed };
-  return next === undefined ? null : { activityId: next.id, slideId: JOIN_SLIDE, followed };
+  const kept = { followed, ...(position?.closedVotes && { closedVotes: position.closedVotes }) };
+  if (reached !== undefined) return { ...kept, activityId: reached.id, slideId: PROGRESS_SLIDE };
+  return next === undefined ? null : { ...kept, activityId: next.id, slideId: JOIN_SLIDE };
 }
 
 export function getPresentedStage(
@@ -73,6 +74,17 @@ export function listClosedVotes(shown: ShownSlide): readonly string[] {
   const vote = findVoteSlide(shown);
   return vote === undefined ? closedVotes : [...new Set([...closedVotes, getVoteKey(activityId, vote.id)])];
 }
+
+/** Lists an activity's votes for which the server has ballots, so that another window passes over them too. */
+export const listAnsweredVotes = (
+  { activityId, slides }: Pick<ShownSlide, 'activityId' | 'slides'>,
+  counts: VoteCounts,
+): readonly string[] =>
+  slides.flatMap((slide) => {
+    const poll = getPoll(slide);
+    const isAnswered = counts.some(({ module, screen }) => module === poll?.module && screen === poll.screen);
+    return isAnswered ? getVoteKey(activityId, slide.id) : [];
+  });
 
 /**
  * Returns the slide that a key leads to, or null if there is none. The keys skip optional labs, and do not pass

@@ -3,6 +3,7 @@ import type { ClassSnapshot } from '#api';
 import { getLabActivity, type Poll } from '#classroom';
 import type { DebriefContent } from './debrief-content.ts';
 import { paginate } from './paginate.ts';
+import type { QuestionContent } from './quiz-review.ts';
 
 export const JOIN_SLIDE = 'join';
 export const PROGRESS_SLIDE = 'progress';
@@ -25,7 +26,9 @@ export interface LabContent {
 }
 
 export type SlideContent =
-  | { readonly kind: 'join' | 'ready' | 'submissions' | 'loading' }
+  | { readonly kind: 'join' | 'ready' | 'loading' }
+  | { readonly kind: 'submissions'; readonly isReviewHeld?: boolean }
+  | QuestionContent
   | IntroductionContent
   | LabContent
   | DebriefContent;

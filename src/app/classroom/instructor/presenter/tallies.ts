@@ -8,6 +8,8 @@ export interface Tally {
   readonly label: string;
   readonly count: number;
   readonly isHighlighted?: boolean;
+  /** An explanation below the label. */
+  readonly note?: string | undefined;
 }
 
 export const sumCounts = (tallies: readonly Tally[]): number =>
