@@ -38,6 +38,21 @@ export type ProposedChange = z.infer<typeof proposedChangeSchema>;
 export const interruptions = ['moved', 'movedInWrapUp', 'cutOff', 'report', 'submitted', 'removed'] as const;
 export type Interruption = (typeof interruptions)[number];
 
+/** The least time that a trainee gets to finish a run that had only waiting left when its lab closed. */
+export const WAITING_EXTENSION_MS = 5 * 60_000;
+
+const interruptedWorkSchema = readonlyObject({
+  activity: z.string(),
+  kind: z.enum(interruptions),
+  /** Present if the trainee finished an earlier attempt. */
+  hasFinishedBefore: z.exactOptional(z.literal(true)),
+  /** Present if the run meets its remaining objectives without another command. */
+  isOnlyWaiting: z.exactOptional(z.literal(true)),
+  /** The adjustment that lets such a run finish after the lab has closed, and the run's seat. */
+  extension: z.exactOptional(readonlyObject({ seat: z.string(), adjustment: adjustmentSchema })),
+});
+export type InterruptedWork = z.infer<typeof interruptedWorkSchema>;
+
 /** A grade or a total from 0 to 100. It is null if it does not count, and `pending` if it is not known yet. */
 const impactValueSchema = z.union([z.number(), z.null(), z.literal('pending')]);
 export type ImpactValue = z.infer<typeof impactValueSchema>;
@@ -54,7 +69,7 @@ export const traineeImpactSchema = readonlyObject({
   total: valueChangeSchema,
   /** The grades that change. */
   grades: readonlyArray(readonlyObject({ ...valueChangeSchema.shape, activity: z.string() })),
-  interruptions: readonlyArray(readonlyObject({ activity: z.string(), kind: z.enum(interruptions) })),
+  interruptions: readonlyArray(interruptedWorkSchema),
 });
 export type TraineeImpact = z.infer<typeof traineeImpactSchema>;
 

@@ -157,12 +157,14 @@ export {
   changeImpactSchema,
   compareStandings,
   type ImpactValue,
+  type InterruptedWork,
   type Interruption,
   interruptions,
   type ProposedChange,
   proposedChangeSchema,
   type Standing,
   type TraineeImpact,
+  WAITING_EXTENSION_MS,
 } from './impact.ts';
 export { canPlayInTeams, getLabActivity, type LabFlags, toLabFlags } from './lab-activity.ts';
 export { LogReplayer } from './log-replayer.ts';

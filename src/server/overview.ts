@@ -66,6 +66,16 @@ export class ClassOverviewService {
     return { ...desk, row: { ...row, design: this.attempts.previewDesign(seat) ?? null } };
   }
 
+  /** Returns the seats, among these desks, whose run has only waiting left. The desks must have been verified. */
+  async waiting(desks: readonly DeskOverview[]): Promise<readonly string[]> {
+    const seats: string[] = [];
+    // One request at a time lets the verifier follow the class in between.
+    for (const { id, row } of desks)
+      if (row?.outcome === 'running' && (await this.verifier.request<boolean>({ t: 'isWaiting', seat: id })))
+        seats.push(id);
+    return seats;
+  }
+
   /** Returns the names of the trainees, among these seats or all, whom an immediate fault would affect. */
   async playing(classId: string, seats: readonly string[]): Promise<readonly string[]> {
     const [all, states] = await Promise.all([listDeskSeats(this.store, classId), this.store.states(classId)]);

@@ -124,6 +124,7 @@ export { followHelp, type HelpCounts, type HelpedRun } from './help/follow-help.
 export { followPlan, isFollowedExactly, type NextStep } from './help/follow-plan.ts';
 export { createHelpPlanner, type HelpRequest, toHelpRequest } from './help/help-request.ts';
 export { type Advice, getNextStep } from './help/next-step.ts';
+export { hasOnlyWaitingLeft } from './help/only-waiting.ts';
 export type { HelpOptions } from './help/plan-help.ts';
 export type { HelpPlan, Obstacle, Purpose, Retreat, ReturnPoint } from './help/plan-types.ts';
 export { returnTo } from './help/return-points.ts';

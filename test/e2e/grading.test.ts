@@ -292,10 +292,10 @@ it('closing asks before it can lower a grade, and a restored quiz replaces the r
   await openCoursePage(instructor, 'Teach');
   await tabAndPress(await findInMenu(instructor, 'Lab 1', 'Close'));
   await instructor
-    .getByRole('rowheader', { name: /^Di.*Further work will not be graded.*100 → 0/ })
+    .getByRole('rowheader', { name: /^Di.*is working on another attempt.*will not be graded.*100 → 0/ })
     .waitFor();
   await expectClean(instructor, 'impact of closing', 'dialog');
-  await button(instructor.getByRole('dialog'), 'Close').click();
+  await button(instructor.getByRole('dialog'), 'Close lab').click();
   await openCoursePage(instructor, 'Grades');
   await button(instructor, 'Graded attempt: Latest').click();
   await instructor.getByRole('radio', { name: 'Best' }).check();

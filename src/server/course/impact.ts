@@ -6,12 +6,16 @@ import {
   type Gradebook,
   type GradebookRow,
   getGradingOutlook,
+  getLabActivity,
+  type InterruptedWork,
   type Interruption,
+  isFinishedAttempt,
   OFFLINE_AFTER_MS,
   type ProposedChange,
   type ReportedDeskState,
   type Standing,
   type TraineeImpact,
+  WAITING_EXTENSION_MS,
 } from '#classroom';
 import type { Activity, AnyClass } from '../class-kinds.ts';
 import { mapInSlices } from '../event-loop.ts';
@@ -26,8 +30,10 @@ interface ImpactContext {
   readonly change: ProposedChange;
   /** The desks that have a run in progress, by seat ID. */
   readonly runs: ReadonlyMap<string, ReportedDeskState>;
-  /** The seats whose run is in its wrap-up. It is read only if the change starts an activity. */
+  /** The seats whose run is in its wrap-up, or has only waiting left, if the change starts or closes an activity. */
   readonly wrappingUp: ReadonlySet<string>;
+  readonly waiting: ReadonlySet<string>;
+  readonly canExtend: boolean;
   /** A wall-clock time just after the change. */
   readonly now: number;
 }
@@ -41,16 +47,23 @@ export async function previewImpact(
   const before = await buildGradebook(services, record);
   const after = await buildChangedGradebook(services, record, change);
   const runs = await findRuns(services, before);
-  const isStart = Object.values(change.activities ?? {}).some(({ state }) => state === 'current');
-  const wrappingUp = new Set(isStart ? await listSeatsInWrapUp(services, before, runs) : []);
-  const context = { change, runs, wrappingUp, now: services.exams.now() + 1 };
+  const desks = await listInterruptedDesks(services, before, { change, runs });
+  const context = {
+    change,
+    runs,
+    wrappingUp: new Set(desks.flatMap(({ id, row }) => (row?.isWrappingUp || row?.isHandingOver ? id : []))),
+    waiting: new Set(await services.overview.waiting(desks.filter(({ id }) => runs.has(id)))),
+    canExtend: record.kind === 'course' && !record.isLms,
+    now: services.exams.now() + 1,
+  };
   const changedRows = new Map(after.rows.map((row) => [row.id, row]));
   const trainees = await mapInSlices(before.rows, (row): TraineeImpact => {
     const from = { activities: before.activities, row };
     const to = { activities: after.activities, row: changedRows.get(row.id) ?? row };
     const interruptions = before.activities.flatMap((activity, index) => {
-      const kind = findInterruption(context, { activity, row, index }, to);
-      return kind === null ? [] : { activity: activity.id, kind };
+      const work = { activity, row, index };
+      const kind = findInterruption(context, work, to);
+      return kind === null ? [] : describeInterruption(context, work, kind);
     });
     return { id: row.id, name: row.name, ...compareStandings(from, to), interruptions };
   });
@@ -99,22 +112,49 @@ async function findRuns({ store }: ServerServices, { activities }: Gradebook) {
 const isConnected = (run: ReportedDeskState | undefined): boolean =>
   run !== undefined && Date.now() - run.heard <= OFFLINE_AFTER_MS;
 
-async function listSeatsInWrapUp(
+/** Verifies the runs in the labs that a change can interrupt, and returns their desks. */
+async function listInterruptedDesks(
   { overview }: ServerServices,
   { activities, rows }: Gradebook,
-  runs: ImpactContext['runs'],
+  { change, runs }: Pick<ImpactContext, 'change' | 'runs'>,
 ) {
-  const labs = activities.filter((_, index) =>
-    rows.some(({ cells }) => isConnected(runs.get(cells[index]?.seat ?? ''))),
-  );
-  const desks = await Promise.all(labs.map(({ id }) => overview.desks(id)));
-  return desks.flat().flatMap(({ id, row }) => (row?.isWrappingUp || row?.isHandingOver ? id : []));
+  const updates = change.activities ?? {};
+  const isStart = Object.values(updates).some(({ state }) => state === 'current');
+  const labs = activities.filter(({ id }, index) => {
+    const labRuns = rows.flatMap(({ cells }) => runs.get(cells[index]?.seat ?? '') ?? []);
+    const isClosing = updates[id]?.state === 'closed' && labRuns.length > 0;
+    return isClosing || (isStart && labRuns.some(isConnected));
+  });
+  // A challenge or a year has neither a wrap-up nor objectives to wait for.
+  const timed = labs.filter((lab) => getLabActivity(lab).score === 'downtime');
+  return (await Promise.all(timed.map(({ id }) => overview.desks(id)))).flat();
 }
 
 interface Work {
   readonly activity: CourseActivity;
   readonly row: GradebookRow;
   readonly index: number;
+}
+
+const MINUTE_MS = 60_000;
+
+function describeInterruption(
+  { waiting, canExtend, now }: ImpactContext,
+  { activity, row, index }: Work,
+  kind: Interruption,
+): InterruptedWork {
+  const { seat = '', attempts = [] } = row.cells[index] ?? {};
+  const work = {
+    activity: activity.id,
+    kind,
+    ...(attempts.some(isFinishedAttempt) && { hasFinishedBefore: true as const }),
+  };
+  if (!waiting.has(seat)) return work;
+  if (kind !== 'cutOff' || !canExtend) return { ...work, isOnlyWaiting: true };
+  // An adjustment replaces the previous one, and a deadline is a whole minute.
+  const { at: _, by: __, ...current } = row.grades[index]?.history?.at(-1) ?? {};
+  const extendedUntil = Math.ceil((now + WAITING_EXTENSION_MS) / MINUTE_MS) * MINUTE_MS;
+  return { ...work, isOnlyWaiting: true, extension: { seat, adjustment: { ...current, extendedUntil } } };
 }
 
 function findInterruption(context: ImpactContext, work: Work, after: Standing): Interruption | null {

@@ -22,6 +22,7 @@ import {
   fullLog,
   getDesignKey,
   getLevelActivity,
+  hasOnlyWaitingLeft,
   listNlbHostFaults,
   listScopedFaults,
   type RecordedRun,
@@ -117,6 +118,12 @@ export class RunVerifier {
   async initialFaults(level: CompiledLevel, seed: number): Promise<readonly InjectableFault[]> {
     await precomputeInitialWorld(level, seed);
     return listFaults([createSession({ level, seed })]).map((fault) => ({ ...fault, seats: 0 }));
+  }
+
+  /** Whether a seat's run in progress meets its remaining objectives without another command. */
+  isWaiting(seat: string): boolean {
+    const session = this.replayers.get(seat)?.session;
+    return session !== undefined && hasOnlyWaitingLeft(session);
   }
 
   /** Frees the memory held for a seat or a level. */

@@ -12,6 +12,7 @@ export type VerifierRequest =
   | { readonly t: 'verify' | 'grade'; readonly update: LogUpdate }
   | { readonly t: 'faults'; readonly seats: readonly string[] }
   | { readonly t: 'initialFaults'; readonly level: CompiledLevel; readonly seed: number }
+  | { readonly t: 'isWaiting'; readonly seat: string }
   | { readonly t: 'design'; readonly level: CompiledLevel; readonly design: Design }
   | ({ readonly t: 'ownYear' } & OwnYearRequest)
   | ({ readonly t: 'analyze' } & AnalysisRequest)
@@ -36,6 +37,8 @@ export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRe
       return verifier.faults(request.seats);
     case 'initialFaults':
       return verifier.initialFaults(request.level, request.seed);
+    case 'isWaiting':
+      return verifier.isWaiting(request.seat);
     case 'design':
       return evaluateDesign(request.level, request.design).scores;
     case 'ownYear':

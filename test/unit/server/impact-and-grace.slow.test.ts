@@ -1,9 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { LabResults } from '#api';
 import { type ActivityUpdate, type AttemptResult, type ProposedChange, withTimelyReport } from '#classroom';
 import { DAY_MS } from '#kernel';
 import { reportAsItStands } from '#session';
+import { describeClosedDesk, findPassedCutoff } from '../../../src/app/classroom/instructor/closed-desk.ts';
 import { correctReportFor } from '../../support/cases.ts';
-import { CourseTrainee } from '../../support/class/course.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
 import {
   adjust,
   anna,
@@ -22,6 +25,7 @@ import {
   TUTORIAL,
   waitForSync,
 } from '../../support/class/graded-case.ts';
+import { solutionOf } from '../../support/class/solution.ts';
 import { outcomeOf } from '../../support/class/test-server.ts';
 
 setUpGradedCase();
@@ -102,6 +106,98 @@ describe('the preview of a change', () => {
     expect(await kindsOf(close)).toEqual(['report']);
     await adjust(CASE, { extendedUntil: Date.now() + DAY_MS });
     expect(await kindsOf(close)).toEqual([]);
+  });
+});
+
+describe('closing a lab in which only waiting is left', () => {
+  async function setUpLab() {
+    const power = await CourseClient.create(server.trainer, ['02-two-of-everything']);
+    await power.setState(0, 'open');
+    const [labId = ''] = power.activities;
+    /** Joins, and connects all cables of the solution but the last `omitted`. */
+    const cable = async (name: string, omitted = 0, restarts = 0) => {
+      const trainee = await CourseTrainee.join(server.url, power.record.pin, name);
+      if (restarts > 0) await trainee.play(labId, 1, true);
+      const client = await DeskClient.open(server.url, (await trainee.enter(labId)).token, {
+        orders: [],
+        have: 0,
+        restarts,
+      });
+      onTestFinished(() => client.close());
+      const { level, seed } = client.desk.session;
+      const cables = solutionOf(level, seed).entries.filter(({ command }) => command.type === 'connectCable');
+      const entries = cables.slice(0, cables.length - omitted);
+      client.play({ entries, endMs: (entries.at(-1)?.at ?? 0) + 1000 });
+      await waitForSync(client);
+      return client;
+    };
+    const preview = async () =>
+      (await power.impact({ activities: { [labId]: { state: 'closed' } } })).trainees;
+    const readDashboard = async () => {
+      const results = await server.trainer.request<LabResults>('GET', `trainer/classes/${labId}/results`);
+      const { grading = {} } = results.class.settings;
+      expect(findPassedCutoff(results)).toBe(grading.closedAt);
+      return Object.fromEntries(
+        results.desks.map((desk) => [desk.name, describeClosedDesk(desk, grading, results.clock)]),
+      );
+    };
+    return { power, labId, cable, preview, readDashboard };
+  }
+
+  async function waitToEnd(client: DeskClient): Promise<void> {
+    client.play({ entries: [], endMs: DAY_MS });
+    await waitForSync(client);
+  }
+
+  it('names those runs, and an extension lets them earn their grade', async () => {
+    const { power, labId, cable, preview, readDashboard } = await setUpLab();
+    const ben = await cable('Ben');
+    await cable('Cem', 1);
+    await cable('Di', 1, 1);
+    const path = `trainer/seats/${(await preview()).find(({ name }) => name === 'Ben')?.id}/adjustments/${labId}`;
+    await server.trainer.request('POST', path, { extraAttempts: 2 });
+    const work = Object.fromEntries((await preview()).map(({ name, interruptions: [one] }) => [name, one]));
+    const cutOff = { activity: labId, kind: 'cutOff' };
+    const extension = {
+      seat: ben.seat.id,
+      adjustment: { extraAttempts: 2, extendedUntil: expect.any(Number) },
+    };
+    expect(work).toEqual({
+      Ben: { ...cutOff, isOnlyWaiting: true, extension },
+      Cem: cutOff,
+      Di: { ...cutOff, hasFinishedBefore: true },
+    });
+    await server.trainer.request('POST', path, work['Ben']?.extension?.adjustment);
+    await power.setState(0, 'closed');
+    expect(await readDashboard()).toMatchObject({ Ben: { isOpen: true }, Cem: { isOpen: false } });
+    await waitToEnd(ben);
+    expect(await readDashboard()).toMatchObject({
+      Ben: { isOpen: false, practice: undefined, results: [{ grade: { percent: 100 } }] },
+      Cem: { practice: undefined, graded: { ending: 'unfinished' } },
+      Di: { practice: undefined, graded: { attempt: 1 }, shown: { row: { outcome: 'won' } } },
+    });
+  });
+
+  it('checks a run again after its next command', async () => {
+    const { cable, preview } = await setUpLab();
+    const ben = await cable('Ben');
+    const isWaiting = async () => (await preview())[0]?.interruptions[0]?.isOnlyWaiting;
+    expect(await isWaiting()).toBe(true);
+    ben.desk.session.submit({ type: 'disconnectCable', port: 'ARRAY1/psu2' });
+    await waitForSync(ben);
+    expect(await isWaiting()).toBeUndefined();
+  });
+
+  it('otherwise keeps the graded state on the dashboard, and marks the rest as practice', async () => {
+    const { power, cable, readDashboard } = await setUpLab();
+    const ben = await cable('Ben');
+    await power.setState(0, 'closed');
+    await waitToEnd(ben);
+    expect((await readDashboard())['Ben']).toMatchObject({
+      shown: { row: { met: 1, outcome: 'running' } },
+      results: [{ grade: { percent: 34 } }],
+      practice: { row: { met: 2, outcome: 'won' } },
+    });
   });
 });
 

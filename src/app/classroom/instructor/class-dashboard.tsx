@@ -1,20 +1,25 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClassSnapshot } from '#api';
+import { type ClassSnapshot, labRoutes } from '#api';
 import { getLabActivity } from '#classroom';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
+import { formatDateTime } from '../trainee/activity-text.ts';
 import { AdmissionControls } from './admission.tsx';
 import { ClassDesigns } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
+import { type ClosedDesk, describeClosedDesk, findPassedCutoff } from './closed-desk.ts';
 import { DeskTable } from './desk-table.tsx';
 import { HistoryButton } from './history/history-dialog.tsx';
+import { useInstructorQuery } from './instructor-api.ts';
 import { UndeliveredGradesNotice } from './lms/undelivered-grades.tsx';
 import { MoveMemberButton } from './teams/move-member-dialog.tsx';
+
+const RESULTS_POLL_MS = 3000;
 
 /** Shows the desk table and the controls for the selected desks or the whole class. */
 export function ClassDashboard({
@@ -28,7 +33,8 @@ export function ClassDashboard({
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const seats = snapshot.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
   const { parent } = snapshot.class.settings;
-  const { score } = getLabActivity(snapshot.class.settings);
+  const cutoff = findPassedCutoff(snapshot);
+  const selection = { snapshot, chosen, onChoose: setChosen };
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
@@ -43,14 +49,7 @@ export function ClassDashboard({
             seats={snapshot.desks}
           />
         )}
-        {snapshot.desks.length === 0 ? (
-          <Card as="p" className="class-empty">
-            {t('desk.empty')}
-          </Card>
-        ) : (
-          <DeskTable snapshot={snapshot} chosen={chosen} onChoose={setChosen} />
-        )}
-        {score === 'design' && <ClassDesigns snapshot={snapshot} nameOf={({ name }) => name} />}
+        {cutoff === undefined ? <Desks {...selection} /> : <GradedDesks {...selection} cutoff={cutoff} />}
         <div className="class-tools class-footer">
           <LinkButton
             size="small"
@@ -67,5 +66,59 @@ export function ClassDashboard({
         </div>
       </main>
     </div>
+  );
+}
+
+interface DesksProps {
+  readonly snapshot: ClassSnapshot;
+  readonly chosen: ReadonlySet<string>;
+  readonly onChoose: (chosen: ReadonlySet<string>) => void;
+}
+
+function Desks(props: DesksProps & { readonly closed?: ReadonlyMap<string, ClosedDesk> }) {
+  const { t } = useTranslation('class');
+  const { snapshot, closed } = props;
+  const shown = { ...snapshot, desks: snapshot.desks.map((desk) => closed?.get(desk.id)?.shown ?? desk) };
+  return (
+    <>
+      {snapshot.desks.length === 0 ? (
+        <Card as="p" className="class-empty">
+          {t(closed ? 'closed.empty' : 'desk.empty')}
+        </Card>
+      ) : (
+        <DeskTable {...props} />
+      )}
+      {getLabActivity(snapshot.class.settings).score === 'design' && (
+        <ClassDesigns snapshot={shown} nameOf={({ name }) => name} />
+      )}
+    </>
+  );
+}
+
+/** The desks of a lab that is closed or due, as the gradebook has them. */
+function GradedDesks({ cutoff, ...props }: DesksProps & { readonly cutoff: number }) {
+  const { t } = useTranslation(['class', 'app']);
+  const { id, settings } = props.snapshot.class;
+  const { data, problem } = useInstructorQuery(labRoutes.getResults({ id }), RESULTS_POLL_MS);
+  const { grading = {} } = settings;
+  const closed = data?.desks.map((desk) => [desk.id, describeClosedDesk(desk, grading, data.clock)] as const);
+  return (
+    <>
+      <p className="app-notice class-closed" role="status">
+        <strong>
+          {t(cutoff === grading.closedAt ? 'closed.closedAt' : 'closed.dueAt', {
+            date: formatDateTime(cutoff),
+          })}
+        </strong>{' '}
+        {t('closed.lead')}
+      </p>
+      {/* The page already reports a lost connection. */}
+      <ApiErrorNotice problem={problem?.code === 'noServer' ? null : problem} />
+      {data === undefined ? (
+        problem === null && <p className="class-quiet">{t('app:shell.loading')}</p>
+      ) : (
+        <Desks {...props} snapshot={data} closed={new Map(closed)} />
+      )}
+    </>
   );
 }

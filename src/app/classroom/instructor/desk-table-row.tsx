@@ -19,6 +19,8 @@ import { type StatusTone, ToneIcon } from '../../shell/tone.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatTeammates } from '../trainee/team/role-text.ts';
 import { findSubmittedScore } from './class-designs.ts';
+import type { ClosedDesk } from './closed-desk.ts';
+import { GradeCell, GradedStatusCell } from './closed-desk-cells.tsx';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import { LowerHandButton } from './lower-hand-button.tsx';
@@ -42,6 +44,7 @@ const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
 
 interface DeskTableRowProps {
   readonly desk: DeskOverview;
+  readonly closed: ClosedDesk | undefined;
   readonly snapshot: ClassSnapshot;
   readonly titles: Readonly<Record<string, string>>;
   readonly isChosen: boolean;
@@ -59,11 +62,14 @@ export const deskFigures = {
 
 export function DeskTableRow(props: DeskTableRowProps) {
   const { t } = useTranslation('class');
-  const { desk, snapshot } = props;
+  const { desk, closed, snapshot } = props;
+  const shown = closed?.shown ?? desk;
+  const status = getDeskStatus(desk, snapshot.clock);
+  const isLive = closed === undefined || closed.isOpen || status === 'hand' || shown.doubt !== null;
   const { acted, attempts } = desk;
   const { Cells } = deskFigures[getLabActivity(snapshot.class.settings).score];
   return (
-    <tr data-need={getDeskStatus(desk, snapshot.clock)}>
+    <tr data-need={status}>
       <td>
         <ChoiceInput
           type="checkbox"
@@ -76,14 +82,17 @@ export function DeskTableRow(props: DeskTableRowProps) {
         {desk.name}
         {desk.members && <div className="class-quiet">{formatTeammates(desk.members)}</div>}
       </th>
-      <StatusCell desk={desk} clock={snapshot.clock} />
-      <Cells {...props} />
-      <td>
-        {acted === null
-          ? t('desk.never')
-          : t('desk.ago', { time: formatDuration(Math.max(0, snapshot.clock - acted)) })}
-      </td>
-      <td className="desk-number">{desk.hints}</td>
+      {isLive ? <StatusCell desk={desk} clock={snapshot.clock} /> : <GradedStatusCell closed={closed} />}
+      {closed && <GradeCell closed={closed} />}
+      <Cells {...props} desk={shown} />
+      {!closed && (
+        <td>
+          {acted === null
+            ? t('desk.never')
+            : t('desk.ago', { time: formatDuration(Math.max(0, snapshot.clock - acted)) })}
+        </td>
+      )}
+      <td className="desk-number">{shown.hints}</td>
       <td>
         {attempts.length > 0 && (
           <ActionButton
@@ -152,7 +161,7 @@ function DesignCells({ desk, snapshot }: Pick<DeskTableRowProps, 'desk' | 'snaps
   );
 }
 
-/** Shows the medal of the best tested design. Unlike the gradebook, it includes practice after a deadline. */
+/** Shows the medal of the best tested design. */
 function UnsubmittedResult(props: { readonly snapshot: ClassSnapshot; readonly scores: DesignScores }) {
   const { t } = useTranslation('class');
   const level = useClassLevel(getLevelStorageKey(props.snapshot.class.settings));

@@ -5,6 +5,7 @@ import { getLabActivity, getLevelStorageKey, sortDesksByUrgency } from '#classro
 import { Card } from '../../shell/controls/card.tsx';
 import { ChoiceInput } from '../../shell/controls/input.tsx';
 import { DeskAttemptsDialog } from './attempts-dialog.tsx';
+import type { ClosedDesk } from './closed-desk.ts';
 import { DeskTableRow, deskFigures } from './desk-table-row.tsx';
 import { RemoveSeatDialog } from './history/remove-seat-dialog.tsx';
 import { useObjectiveTitles } from './objective-titles.ts';
@@ -14,9 +15,11 @@ export function DeskTable(props: {
   readonly snapshot: ClassSnapshot;
   readonly chosen: ReadonlySet<string>;
   readonly onChoose: (chosen: ReadonlySet<string>) => void;
+  /** Present if the lab is closed or due. The keys are the IDs of the desks. */
+  readonly closed?: ReadonlyMap<string, ClosedDesk> | undefined;
 }) {
   const { t } = useTranslation('class');
-  const { snapshot, chosen } = props;
+  const { snapshot, chosen, closed } = props;
   const [dialog, setDialog] = useState<{
     readonly kind: 'attempts' | 'remove';
     readonly seat: string;
@@ -31,7 +34,9 @@ export function DeskTable(props: {
     props.onChoose(next);
   };
   const figures = deskFigures[getLabActivity(snapshot.class.settings).score].columns;
-  const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
+  const columns = closed
+    ? (['name', 'needs', 'grade', ...figures, 'hints', 'attempts', 'actions'] as const)
+    : (['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const);
   const isAll = desks.every(({ id }) => chosen.has(id));
   return (
     <Card as="section" className="desk-scroll" aria-label={t('desk.seats', { count: desks.length })}>
@@ -58,6 +63,7 @@ export function DeskTable(props: {
             <DeskTableRow
               key={desk.id}
               desk={desk}
+              closed={closed?.get(desk.id)}
               snapshot={snapshot}
               titles={titles}
               isChosen={chosen.has(desk.id)}

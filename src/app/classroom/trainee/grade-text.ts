@@ -87,7 +87,7 @@ export function describeGradeWithoutOverride(cell: GradebookCell | null, grade: 
 
 /** Lists what a grade's number does not show: whether the work was passed or finished, and any exceptions. */
 export function listGradeNotes(
-  { kind, assessment }: CourseActivity,
+  { kind, assessment }: Pick<CourseActivity, 'kind' | 'assessment'>,
   cell: GradebookCell | null,
   grade: Grade | undefined,
 ): readonly string[] {

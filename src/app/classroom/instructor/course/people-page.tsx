@@ -10,15 +10,25 @@ import { RosterDialog } from '../roster/roster-dialog.tsx';
 import { formatAttendance } from './attendance.ts';
 import type { CoursePageProps } from './course-page-props.ts';
 import { sortByName } from './gradebook-export.ts';
-import { CodeDialog, DetailsDialog, ExcuseDialog, RemoveDialog, RenameDialog } from './trainee-dialogs.tsx';
+import {
+  CodeDialog,
+  DetailsDialog,
+  EraseTraineeDialog,
+  ExcuseDialog,
+  RemoveDialog,
+  RenameDialog,
+} from './trainee-dialogs.tsx';
 
-const removal = { label: 'remove', Dialog: RemoveDialog } as const;
+const removals = [
+  { label: 'remove', Dialog: RemoveDialog },
+  { label: 'roster:erase.command', Dialog: EraseTraineeDialog },
+] as const;
 const actions = [
   { label: 'people.showCode', Dialog: CodeDialog },
   { label: 'people.excuse', Dialog: ExcuseDialog },
   { label: 'gradebook.rename', Dialog: RenameDialog },
   { label: 'people.details', Dialog: DetailsDialog },
-  removal,
+  ...removals,
 ] as const;
 
 /** Lists a course's trainees without their grades, and controls who can join. */
@@ -63,10 +73,10 @@ export function PeoplePage({ gradebook, send }: CoursePageProps) {
 }
 
 function TraineeItem(props: CoursePageProps & { readonly row: GradebookRow }) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'roster']);
   const [open, setOpen] = useState<(typeof actions)[number] | null>(null);
   const { name, hasJoined, studentId, email } = props.row;
-  const offered = props.gradebook.course.settings.course?.isLms ? [removal] : actions;
+  const offered = props.gradebook.course.settings.course?.isLms ? removals : actions;
   return (
     <Card as="li">
       <span>

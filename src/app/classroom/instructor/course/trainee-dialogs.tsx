@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { courseRoutes, deskRoutes } from '#api';
+import { courseRoutes, deskRoutes, historyRoutes } from '#api';
 import {
   type GradebookRow,
   getWeight,
@@ -13,6 +13,7 @@ import { InputField } from '../../../shell/controls/field.tsx';
 import { readText } from '../../../shell/controls/form.tsx';
 import { formatPersonalCode, withNames } from '../../trainee/activity-text.ts';
 import { ApiFormDialog, NameField } from '../form-controls.tsx';
+import { useInstructorQuery } from '../instructor-api.ts';
 import type { CoursePageProps } from './course-page-props.ts';
 import { isExcused, withExcusal } from './excusals.ts';
 import { useAdjustments } from './use-adjustments.ts';
@@ -138,6 +139,28 @@ export function RemoveDialog({ gradebook, row: { id, name }, send, onClose }: Tr
       body={t(gradebook.course.settings.course?.isLms ? 'gradebook.removeLmsBody' : 'gradebook.removeBody')}
       confirm={t('remove')}
       onConfirm={() => void remove()}
+      onCancel={onClose}
+    />
+  );
+}
+
+export function EraseTraineeDialog({ gradebook, row: { id, name }, send, onClose }: TraineeDialogProps) {
+  const { t } = useTranslation(['grading', 'roster']);
+  const courseId = gradebook.course.id;
+  const { data } = useInstructorQuery(historyRoutes.listTrainees({ id: courseId }));
+  const hasNamesake = data?.trainees.some((one) => one.id !== id && one.name === name) === true;
+  const erase = async () => {
+    onClose();
+    await send(historyRoutes.eraseTrainee({ id: courseId, trainee: id }));
+    // The focused menu is removed along with its trainee.
+    document.getElementById('main')?.focus();
+  };
+  return (
+    <ConfirmDialog
+      title={t('erase.confirmTitle', { name })}
+      body={[t('erase.confirmBody'), ...(hasNamesake ? [t('roster:erase.namesake')] : [])].join(' ')}
+      confirm={t('erase.confirm')}
+      onConfirm={() => void erase()}
       onCancel={onClose}
     />
   );

@@ -14,15 +14,16 @@ export function useActivityUpdate(
   { gradebook: { course }, send }: CoursePageProps,
   { isProjected = false } = {},
 ): readonly [UpdateActivity, ReactNode] {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'class']);
   const [check, dialog] = useImpactCheck();
   const updateActivity: UpdateActivity = async ({ id, name, kind }, update) => {
     const { state } = update;
+    const confirmKey = state === undefined ? 'impact.apply' : (`action.${state}` as const);
     const isConfirmed = await check({
       classId: course.id,
       change: { activities: { [id]: update } },
       title: t(`impact.title.${state ?? 'settings'}`, { name }),
-      confirm: state === undefined ? t('impact.apply') : t(`action.${state}`),
+      confirm: t(state === 'closed' ? `class:closing.confirm.${kind}` : confirmKey),
       note: state === 'closed' && t(kind === 'lab' ? 'activities.closeLabBody' : 'activities.closeBody'),
       isProjected,
     });

@@ -1,11 +1,20 @@
 import { useTranslation } from 'react-i18next';
-import { type ChangeImpact, type ImpactValue, REPORT_GRACE_MS } from '#classroom';
+import {
+  type ChangeImpact,
+  type ImpactValue,
+  type InterruptedWork,
+  REPORT_GRACE_MS,
+  type TraineeImpact,
+} from '#classroom';
 import { formatDecimal, formatPercentage, withNames } from '../../trainee/activity-text.ts';
 import '../../trainee/grading.css';
 
+const isWaiting = ({ interruptions }: TraineeImpact): boolean =>
+  interruptions.some((one) => one.isOnlyWaiting);
+
 /** Lists the trainees whom a change affects, with their interrupted work and their old and new grades. */
 export function ImpactTable({ impact: { activities, trainees } }: { readonly impact: ChangeImpact }) {
-  const { t, i18n } = useTranslation('courses');
+  const { t, i18n } = useTranslation(['courses', 'class']);
   const { compare } = new Intl.Collator(i18n.language, { numeric: true });
   const names = new Map(withNames(activities).map(({ id, name }) => [id, name]));
   const hasTotals = trainees.some(({ total }) => total.from !== total.to);
@@ -13,6 +22,12 @@ export function ImpactTable({ impact: { activities, trainees } }: { readonly imp
     typeof value === 'number' ? formatDecimal(value) : t(`impact.${value ?? 'notCounted'}`);
   const formatTotal = (value: ImpactValue) =>
     typeof value === 'number' ? formatPercentage(value) : value === null ? '–' : t('impact.pending');
+  const describe = ({ activity, kind, hasFinishedBefore }: InterruptedWork) => {
+    const name = names.get(activity) ?? '';
+    return hasFinishedBefore && (kind === 'cutOff' || kind === 'removed')
+      ? t(`class:closing.repeating.${kind}`, { name })
+      : t(`impact.interruption.${kind}`, { name, minutes: REPORT_GRACE_MS / 60_000 });
+  };
   return (
     <div className="total-breakdown">
       <table>
@@ -25,17 +40,15 @@ export function ImpactTable({ impact: { activities, trainees } }: { readonly imp
         </thead>
         <tbody>
           {trainees
-            .toSorted((a, b) => compare(a.name, b.name))
+            .toSorted((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)) || compare(a.name, b.name))
             .map(({ id, name, total, grades, interruptions }) => (
               <tr key={id}>
                 <th scope="row">
                   {name}
-                  {interruptions.map(({ activity, kind }) => (
-                    <small key={activity}>
-                      {t(`impact.interruption.${kind}`, {
-                        name: names.get(activity) ?? '',
-                        minutes: REPORT_GRACE_MS / 60_000,
-                      })}
+                  {interruptions.map((work) => (
+                    <small key={work.activity}>
+                      {work.isOnlyWaiting && <strong>{t('class:closing.onlyWaiting')} </strong>}
+                      {describe(work)}
                     </small>
                   ))}
                   {grades.map(({ activity, from, to }) => (

@@ -1,12 +1,14 @@
 import { type ReactNode, useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { classRoutes } from '#api';
-import type { ProposedChange } from '#classroom';
+import { type ProposedChange, WAITING_EXTENSION_MS } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
+import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, DialogBody, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
+import { extendWaitingRuns, listWaitingRuns } from './finish-waiting.ts';
 import { ImpactTable } from './impact-table.tsx';
 
 /** Trainees keep working while the instructor reads the list. */
@@ -50,7 +52,7 @@ export function useImpactCheck(): readonly [ImpactCheck, ReactNode] {
 }
 
 function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question }: OpenQuestion) {
-  const { t } = useTranslation(['courses', 'app']);
+  const { t } = useTranslation(['courses', 'app', 'class']);
   const api = useInstructorApi();
   const call = classRoutes.previewImpact({ id: classId, body: change });
   // The ID keeps an earlier question's result from being shown.
@@ -68,13 +70,23 @@ function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question
   useEffect(() => {
     if (!isAsking && count === 0) answer(true);
   }, [isAsking, count, answer]);
+  const [extending, setExtending] = useState<ApiError | 'busy' | null>(null);
   if (!isAsking && !isSlow) return null;
+  const isBusy = extending === 'busy';
+  const waiting = new Set(data && listWaitingRuns(data).map(({ id }) => id)).size;
+  const letFinish = async () => {
+    if (data === undefined) return;
+    setExtending('busy');
+    const failure = await extendWaitingRuns(api, data);
+    setExtending(failure);
+    if (failure === null) answer(true);
+  };
   const table = data !== undefined && count !== 0 && <ImpactTable impact={data} />;
   return (
-    <ModalDialog title={question.title} size="wide" onClose={() => answer(false)}>
+    <ModalDialog title={question.title} size="wide" onClose={() => isBusy || answer(false)}>
       <DialogBody isTextOnly>
         {typeof question.note === 'string' ? <p className="app-text">{question.note}</p> : question.note}
-        <ApiErrorNotice problem={problem} />
+        <ApiErrorNotice problem={(isBusy ? null : extending) ?? problem} />
         <p role="status">
           <strong>
             {count === undefined
@@ -84,6 +96,11 @@ function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question
                 : t('impact.affected', { count })}
           </strong>
         </p>
+        {waiting > 0 && (
+          <p className="app-notice">
+            {t('class:closing.waiting', { count: waiting, minutes: WAITING_EXTENSION_MS / 60_000 })}
+          </p>
+        )}
         {table && question.isProjected ? (
           <details>
             <summary>{t('impact.showNames')}</summary>
@@ -94,11 +111,18 @@ function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question
         )}
       </DialogBody>
       <DialogActions>
-        <ActionButton onPress={() => answer(false)}>{t('app:shell.cancel')}</ActionButton>
+        <ActionButton isDisabled={isBusy} onPress={() => answer(false)}>
+          {t('app:shell.cancel')}
+        </ActionButton>
         {question.actions}
+        {waiting > 0 && (
+          <ActionButton kind="primary" isDisabled={isBusy} onPress={() => void letFinish()}>
+            {t('class:closing.letFinish')}
+          </ActionButton>
+        )}
         <ActionButton
           kind="danger"
-          isDisabled={data === undefined && problem === null}
+          isDisabled={isBusy || (data === undefined && problem === null)}
           onPress={() => answer(true)}
         >
           {question.confirm}
