@@ -79,6 +79,7 @@ const ClassScreen = lazyWithTexts(
 );
 const InstructorScreen = lazyWithTexts(
   async () => (await import('./classroom/instructor/instructor-screen.tsx')).InstructorScreen,
+  ['game', 'handbook', 'instructor'],
 );
 const CertificateScreen = lazyWithTexts(
   async () => (await import('./classroom/trainee/certificate-screen.tsx')).VerifyCertificateScreen,

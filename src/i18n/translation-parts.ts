@@ -5,9 +5,11 @@ export type TranslationPart = 'startup' | 'game' | 'handbook' | 'instructor';
 const STARTUP_NAMESPACES = ['app', 'common', 'ui'];
 /** The namespaces that the rack room does not wait for. */
 const DEFERRED_NAMESPACES = ['assessment', 'handbook'];
+/** The namespaces that only the instructor's pages load. */
+const INSTRUCTOR_NAMESPACES = ['roster', 'teaching-notes'];
 
 export function getTranslationPart(namespace: string): TranslationPart {
   if (STARTUP_NAMESPACES.includes(namespace)) return 'startup';
-  if (namespace === 'teaching-notes') return 'instructor';
+  if (INSTRUCTOR_NAMESPACES.includes(namespace)) return 'instructor';
   return DEFERRED_NAMESPACES.includes(namespace) ? 'handbook' : 'game';
 }

@@ -3,7 +3,6 @@ import { getLabActivity } from '#classroom';
 import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
 
-import { lazyWithTexts } from '../../shell/lazy-with-texts.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ChallengeClassDebrief } from './challenge-class-debrief.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
@@ -19,10 +18,7 @@ import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 import { YearClassDebrief } from './year-class-debrief.tsx';
 
-const HandoutPage = lazyWithTexts(
-  async () => (await import('./handout/handout-page.tsx')).HandoutPage,
-  ['instructor'],
-);
+const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
 const PresenterPage = lazyView(async () => (await import('./presenter/presenter-page.tsx')).PresenterPage);
 
 /** Shows the page that `view` selects for a class, course or exam session. */
