@@ -20,6 +20,15 @@ function nameCause({ causeKind, component }: ReportedFinding, id: string): strin
   return component === undefined ? kind : `${kind} (${formatComponentName(component)})`;
 }
 
+const describe = (finding: ReportedFinding) =>
+  describeFinding(finding, {
+    translate,
+    formatTime: formatElapsedTime,
+    formatUserMinutes: (userMs) => formatNumber(userMs / USER_MS_PER_MINUTE, 0),
+    nameObjective: (id) => nameObjective(finding, id),
+    nameCause: (id) => nameCause(finding, id),
+  });
+
 /** Names a finding without addressing the trainee, and without the figures of one run. */
 export function nameFinding(finding: ReportedFinding): string {
   const action = finding.action === null ? '' : describeCommand(finding.action, translate);
@@ -49,6 +58,9 @@ export function nameFinding(finding: ReportedFinding): string {
       return t('courses:review.name.omittedStep', { subject: describeCommand(finding.step, translate) });
     case 'ownOutage':
       return t(`courses:review.name.${finding.isOverrun ? 'overrun' : 'costlyAction'}`, { subject: action });
+    case 'yearLapse':
+    case 'yearOutage':
+      return describe(finding).fact;
     default:
       return t(`courses:review.name.${finding.kind}`, { subject: action });
   }
@@ -56,13 +68,7 @@ export function nameFinding(finding: ReportedFinding): string {
 
 /** Returns the sentences of the trainee's own debrief, without those that repeat the finding's name. */
 export function explainFinding(finding: ReportedFinding) {
-  const text = describeFinding(finding, {
-    translate,
-    formatTime: formatElapsedTime,
-    formatUserMinutes: (userMs) => formatNumber(userMs / USER_MS_PER_MINUTE, 0),
-    nameObjective: (id) => nameObjective(finding, id),
-    nameCause: (id) => nameCause(finding, id),
-  });
+  const text = describe(finding);
   const fact = finding.kind === 'unfixedCause' || text.fact === nameFinding(finding) ? '' : text.fact;
   if (!('step' in finding) || finding.step === null) return { ...text, fact };
   const isNamed = finding.kind === 'omittedStep' || finding.kind === 'slowRecovery';
