@@ -97,7 +97,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/app/classroom': [
       'unit/app/{exam-sync,course-plans,handouts}',
-      'e2e/{*class*,course,grading,presenter,lesson,handouts,instructor-*,exam-session-tools,trusted-results,lti*}',
+      'e2e/{*class*,closing-a-lab,course,grading,presenter,lesson,handouts,instructor-*,exam-session-tools,trusted-results,lti*}',
     ],
     'src/app/study': [
       'e2e/{*question*,answer-review,exhibits,practice,performance-tasks,server-plus,study-plan,learning-path}',

@@ -32,12 +32,37 @@ export interface FindingText {
   readonly advice: string;
 }
 
-function explain(finding: Finding, context: FindingContext): readonly [fact: string, advice: string] {
-  const { translate, formatTime, formatUserMinutes, nameObjective, nameCause } = context;
+type Explanation = readonly [fact: string, advice: string];
+
+function explainLostTime(
+  finding: Extract<Finding, { kind: 'ownOutage' | 'costlyAction' | 'lateRepair' | 'waiting' }>,
+  { translate, formatTime, formatUserMinutes }: FindingContext,
+): Explanation {
+  const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
+  const cost = { minutes: 'userMs' in finding ? formatUserMinutes(finding.userMs) : '' };
+  switch (finding.kind) {
+    case 'ownOutage':
+      return finding.isOverrun
+        ? [say('overrun', cost), say('prepare')]
+        : [say('needlessOutage', cost), say('avoidOutage')];
+    case 'costlyAction':
+      return [say('prolonged', cost), ''];
+    case 'lateRepair': {
+      const fault = describeDomainEvent(finding.fault, translate);
+      return [say('lateRepair', { fault, time: formatTime(finding.at ?? 0) }), say('repairEarly')];
+    }
+    case 'waiting':
+      return finding.isCase
+        ? [say('diagnosing', cost), say('findSooner')]
+        : [say('waiting', cost), say('actSooner')];
+  }
+}
+
+function explain(finding: Finding, context: FindingContext): Explanation {
+  const { translate, nameObjective, nameCause } = context;
   const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
   const propose = (command: Command | null) =>
     command === null ? '' : say('step', { action: describeCommand(command, translate) });
-  const cost = { minutes: 'userMs' in finding ? formatUserMinutes(finding.userMs) : '' };
   switch (finding.kind) {
     case 'mailLoss':
       return finding.cause === null
@@ -83,19 +108,10 @@ function explain(finding: Finding, context: FindingContext): readonly [fact: str
       return [part === null ? unmet : describeMissingPart(part, translate), propose(finding.step)];
     }
     case 'ownOutage':
-      return finding.isOverrun
-        ? [say('overrun', cost), say('prepare')]
-        : [say('needlessOutage', cost), say('avoidOutage')];
     case 'costlyAction':
-      return [say('prolonged', cost), ''];
-    case 'lateRepair': {
-      const fault = describeDomainEvent(finding.fault, translate);
-      return [say('lateRepair', { fault, time: formatTime(finding.at ?? 0) }), say('repairEarly')];
-    }
+    case 'lateRepair':
     case 'waiting':
-      return finding.isCase
-        ? [say('diagnosing', cost), say('findSooner')]
-        : [say('waiting', cost), say('actSooner')];
+      return explainLostTime(finding, context);
     case 'yearLapse':
       return explainLapse(finding.lapse, finding.days, context);
     case 'yearOutage':

@@ -42,6 +42,22 @@ async function reviewQuizAndReturn(page: Page, course: CourseClient, benedikt: C
   await advanceTo('Voting has closed. Votes: 1 of 2');
 }
 
+/** Opens a finding's example and its slide from the Teach page. */
+async function openExampleAndSlide(teach: Page): Promise<void> {
+  const review = teach.getByRole('region', { name: 'What to teach again' });
+  await review.getByText('1 of 2 trainees: Cleo').waitFor();
+  expect(await findScreenProblems(teach, 'what to teach again')).toEqual([]);
+  await tabAndPress(review.getByRole('button', { name: 'Show example' }));
+  await teach.locator('dialog .place-figure').waitFor({ state: 'attached' });
+  expect(await findScreenProblems(teach, 'example of a finding', 'dialog')).toEqual([]);
+  await teach.keyboard.press('Escape');
+  const slide = review.getByRole('link', { name: /^Slide: / }).first();
+  const title = String(await slide.textContent()).replace('Slide: ', '');
+  await tabAndPress(slide);
+  await teach.waitForURL(/#\/learn\/.+present/);
+  await teach.getByRole('heading', { name: title }).waitFor();
+}
+
 it('the presenter leads from the join code through a vote and a lab to the debrief', async () => {
   const { server, browser } = fixture;
   const api = new InstructorClient(server.url);
@@ -106,17 +122,6 @@ it('the presenter leads from the join code through a vote and a lab to the debri
   expect(await page.locator('.presenter').innerHTML()).not.toMatch(/Anna|Benedikt|Cleo|Gold/);
   await pressUntil('PageUp', 'Common mistake');
 
-  const review = teach.getByRole('region', { name: 'What to teach again' });
-  await review.getByText('1 of 2 trainees: Cleo').waitFor();
-  expect(await findScreenProblems(teach, 'what to teach again')).toEqual([]);
-  await tabAndPress(review.getByRole('button', { name: 'Show example' }));
-  await teach.locator('dialog .place-figure').waitFor({ state: 'attached' });
-  expect(await findScreenProblems(teach, 'example of a finding', 'dialog')).toEqual([]);
-  await teach.keyboard.press('Escape');
-  const slide = review.getByRole('link', { name: /^Slide: / }).first();
-  const title = String(await slide.textContent()).replace('Slide: ', '');
-  await tabAndPress(slide);
-  await teach.waitForURL(/#\/learn\/.+present/);
-  await teach.getByRole('heading', { name: title }).waitFor();
+  await openExampleAndSlide(teach);
   await reviewQuizAndReturn(page, course, benedikt);
 });

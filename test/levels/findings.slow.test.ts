@@ -18,6 +18,7 @@ import {
   listFixes,
   locateFinding,
   runScript,
+  runScriptAsTrainee,
   type Session,
 } from '#session';
 import { isFullSweep, sample } from '../support/sample.ts';
@@ -91,11 +92,11 @@ it.each([
 
 it.each([
   ['02-two-of-everything', /singleFeed.*ARRAY1/],
-  ['05-a-log-that-lies', /^\[\{"kind":"cause","cause":"quorum-log"/],
+  ['05-a-log-that-lies', /^\[\{"kind":"cause","cause":"quorum-log".*\/resetquorumlog/],
   ['51-cable-the-cluster', /^\[\]$/],
 ])('lists what the solution of %s finds and fixes (F3)', (id, fixes) => {
   const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
-  runScript(session, session.level.reference, session.level.setup.deadlineMs + 1);
+  runScriptAsTrainee(session, session.level.reference, session.level.setup.deadlineMs + 1);
   expect(JSON.stringify(listFixes(session))).toMatch(fixes);
 });
 

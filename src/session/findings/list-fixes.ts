@@ -1,7 +1,9 @@
-import { listFixableWeaknesses, listWeaknesses, type World } from '#domain';
+import { type Command, listFixableWeaknesses, listWeaknesses, type World } from '#domain';
 import { listUnfixedCauses } from '#domain/selectors';
 import { ms } from '#kernel';
 import { listOwnActions } from '../counterfactual/suspect-actions.ts';
+import { canPlanHelp } from '../help/availability.ts';
+import { matchSteps } from '../help/open-steps.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import {
   isProblemPresent,
@@ -13,8 +15,11 @@ import {
 import type { Session } from '../session-types.ts';
 
 /** Something that was wrong at the time `at`, and that the trainee then fixed. */
-export type Fix = { readonly at: number } & (
-  | { readonly kind: 'cause'; readonly cause: string }
+export type Fix = {
+  readonly at: number;
+} & /** `actions` are the trainee's commands that match the solution's steps for the cause. */
+(
+  | { readonly kind: 'cause'; readonly cause: string; readonly actions: readonly Command[] }
   | { readonly kind: 'problem'; readonly problem: Problem }
 );
 
@@ -24,13 +29,16 @@ export function getWorldAt(session: Session, at: number): World {
   return at < start.now ? start : session.worldAt(ms(at));
 }
 
-function listFixedCauses(world: World): readonly Fix[] {
+function listFixedCauses(session: Session): readonly Fix[] {
+  const { world } = session.frame();
+  const steps = canPlanHelp(session) ? matchSteps(session) : [];
   const open = listUnfixedCauses(world);
   return (world.goal.incident?.causes ?? [])
     .filter((cause) => cause.fixed.length > 0 && cause.occurredAt !== null && !open.includes(cause))
-    .flatMap(({ id, fixedAt }): Fix[] =>
-      fixedAt === null ? [] : [{ kind: 'cause', cause: id, at: fixedAt - 1 }],
-    );
+    .flatMap(({ id, fixedAt }): Fix[] => {
+      const actions = steps.flatMap(({ cause, given }) => (cause?.id === id && given ? [given] : []));
+      return fixedAt === null ? [] : [{ kind: 'cause', cause: id, at: fixedAt - 1, actions }];
+    });
 }
 
 /** Lists the faults that ended after the trainee had responded to them. */
@@ -74,6 +82,6 @@ function listRemovedWeaknesses(session: Session): readonly Fix[] {
 /** Lists what the trainee found and fixed, in order (F3): a case's causes, or else a lab's weaknesses and faults. */
 export function listFixes(session: Session): readonly Fix[] {
   const { world } = session.frame();
-  if (world.goal.incident !== undefined) return listFixedCauses(world).toSorted((a, b) => a.at - b.at);
+  if (world.goal.incident !== undefined) return listFixedCauses(session).toSorted((a, b) => a.at - b.at);
   return [...listRemovedWeaknesses(session), ...listHandledFaults(session)];
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeWeakness, nameProblem } from '#content';
+import { describeCommand, describeWeakness, nameProblem } from '#content';
 import type { World } from '#domain';
 import { translate } from '#i18n';
 import {
@@ -102,11 +102,15 @@ export function FixesCard({ run, fixes }: { readonly run: JudgedRun; readonly fi
   const [first] = fixes;
   const lines = [...new Set(fixes.map((fix) => describeFix(fix, run)))];
   if (first === undefined) return null;
+  const actions = first.kind === 'cause' ? first.actions.map((one) => describeCommand(one, translate)) : [];
   const locate = (world: World) =>
     first.kind === 'cause' ? locateCause(world, first.cause) : locateProblem(world, first.problem);
   return (
     <LeadCard title={t('lead.fixed')} tone="good">
       <p>{lines.join(' · ')}</p>
+      {lines.length === 1 && actions.length > 0 && (
+        <p>{t('lead.fixedWith', { steps: actions.join(' → ') })}</p>
+      )}
       <MomentFigure session={run.session} at={first.at} locate={locate} />
     </LeadCard>
   );
