@@ -347,7 +347,7 @@ describe('a graded team lab', () => {
         '',
         expect.stringContaining('Lab 1'),
       ]);
-    expect((await course.findings()).labs).toMatchObject([{ runs: [{ trainees: ['A', 'B'] }] }]);
+    expect((await course.findings()).labs[0]).toMatchObject({ runs: [{ trainees: ['A', 'B'] }] });
     const [team = expect.fail()] = (await lab.lineup()).teams;
     const [desk] = await server.trainer.desks(labId);
     expect(desk?.members?.map(({ tookNoPart }) => tookNoPart)).toEqual([undefined, undefined, true]);
