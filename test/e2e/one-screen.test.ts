@@ -66,8 +66,7 @@ it('runs what the trainee starts, and offers to resume after a pause', async () 
   await page.getByRole('button', { name: /At risk/ }).press('Enter');
   await page
     .getByRole('dialog')
-    .getByText(/The node NODE1 is down|may not be able to start|no group can fail over/)
-    .first()
+    .getByText(/“Public” network carries no heartbeats/)
     .waitFor();
   await page.keyboard.press('Escape');
   expect(await findScreenProblems(page, 'paused during work')).toEqual([]);

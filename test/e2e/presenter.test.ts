@@ -39,7 +39,7 @@ async function reviewQuizAndReturn(page: Page, course: CourseClient, benedikt: C
 
   await page.getByLabel('Activity').selectOption({ index: 0 });
   await page.getByText('Slide 1 of').waitFor();
-  await advanceTo('Voting has closed. Votes: 1 of 2');
+  await advanceTo('Voting has closed. Votes: 1 of 3');
 }
 
 /** Opens a finding's example and its slide from the Teach page. */

@@ -7,13 +7,7 @@ import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import {
-  downloadWith,
-  findInMenu,
-  openCoursePage,
-  signInAsInstructor,
-  tabAndPress,
-} from '../support/class/pages.ts';
+import { downloadWith, findInMenu, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
 import { setSeed } from '../support/class/set-seed.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -78,8 +72,7 @@ it('late work has the same points everywhere, and an export waits for pending re
     const gradebook = (await (await route.fetch()).json()) as Gradebook;
     await route.fulfill({ json: isPending ? withPendingResult(gradebook) : gradebook });
   });
-  await instructor.getByRole('link', { name: /^Open: / }).click();
-  await openCoursePage(instructor, 'Grades');
+  await instructor.goto(`${server.url}/#/trainer/${course.record.id}/grades`);
   await instructor.getByRole('button', { name: /^pending.*Total for Anna/ }).waitFor();
   const startExport = async () => {
     await (await findInMenu(instructor, 'Gradebook', 'Export grades as CSV')).click();
@@ -99,6 +92,6 @@ it('late work has the same points everywhere, and an export waits for pending re
   const table = await downloadWith(instructor.getByRole('button', { name: 'Export CSV' }));
   expect(String(table)).toMatch(/"=""1 \/ 2""",.*,23\.8,.*,1,23\.8\r\n/);
   await tabAndPress(instructor.getByRole('button', { name: '1 attempt by Anna' }));
-  await instructor.getByText(/^23\.8 points/).waitFor();
+  await instructor.getByText('23.8 points (partial credit for objectives)').waitFor();
   expect([...pageProblems(page), ...pageProblems(instructor)]).toEqual([]);
 });

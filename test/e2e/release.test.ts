@@ -168,6 +168,8 @@ describe("the release's package, installed in an empty folder", () => {
     const page = await signInAsInstructor(await workerBrowser(), server);
     onTestFinished(() => page.context().close());
     await page.getByRole('link', { name: /^Open: / }).click();
+    // The list of courses has a menu with the same name.
+    await page.getByRole('navigation', { name: 'Course pages' }).waitFor();
     await (await findInMenu(page, 'Clustering', 'Download SCORM package')).click();
     const download = page.getByRole('button', { name: 'Download', exact: true });
     await download.click();

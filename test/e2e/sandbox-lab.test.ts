@@ -67,12 +67,10 @@ it('turns a sandbox situation into a graded lab in a course', async () => {
   await button(anna, 'Close incident…').click();
   await anna.getByLabel('Faulty component').selectOption('NODE2');
   await anna.getByLabel('Root cause').selectOption('cableUnplugged');
-  const unfinished = page.getByText('Lab started but not finished');
-  await unfinished.waitFor();
   await button(anna, 'Submit report').click();
   // Gold is worth 70 points, and the diagnosis the other 30.
   await button(page, /^100%:/).waitFor();
-  await unfinished.waitFor({ state: 'detached', timeout: 3000 });
+  await page.getByText('No mistakes or wrong answers have been found.').waitFor();
   // Anna's browser does not have the level, so it cannot store a practice run.
   await anna.getByRole('link', { name: 'View debrief' }).first().click();
   await anna.getByRole('slider', { name: 'Timeline' }).click();

@@ -18,7 +18,7 @@ function selectNode(world: World, planned: readonly string[]): ComputerNode | un
   return (
     open.find(({ paused }) => paused) ??
     open.find(({ cumulativeUpdate }) => cumulativeUpdate === 'pendingRestart') ??
-    open.find(({ name }) => planned.includes(name)) ??
+    planned.flatMap((one) => open.filter(({ name }) => name === one))[0] ??
     open[0]
   );
 }
