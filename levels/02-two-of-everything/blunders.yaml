@@ -5,6 +5,16 @@ blunders:
     leaveOut: [array-feed]
     expect: { outcome: lost, unmet: [redundancy, survive] }
 
+  # Both power supplies of the active node are on PDU-A, so it goes down with the power strip.
+  - id: same-power-strip
+    leaveOut: [feeds]
+    insert:
+      - after: start
+        steps:
+          - { do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: PDU-A/out4 } }
+          - { do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: UPS-A/out4 } }
+    expect: { outcome: lost, unmet: [redundancy, survive] }
+
   # The active node's only power cable is moved to another outlet during business hours.
   - id: moves-the-only-plug
     insert:

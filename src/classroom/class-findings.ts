@@ -41,6 +41,8 @@ export const classFindingsSchema = readonlyObject({
       objective: z.string(),
       objectiveTitles: titlesSchema,
       page: z.optional(z.string()),
+      /** The first fact that the question cites. */
+      fact: z.optional(z.string()),
       askedOf: namesSchema,
       missedBy: namesSchema,
     }),

@@ -59,7 +59,7 @@ function explainLostTime(
 }
 
 function explain(finding: Finding, context: FindingContext): Explanation {
-  const { translate, nameObjective, nameCause } = context;
+  const { translate, formatTime, nameObjective, nameCause } = context;
   const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
   const propose = (command: Command | null) =>
     command === null ? '' : say('step', { action: describeCommand(command, translate) });
@@ -102,6 +102,14 @@ function explain(finding: Finding, context: FindingContext): Explanation {
     }
     case 'slowRecovery':
       return [say('slowRecovery'), propose(finding.step)];
+    case 'lateStep':
+      return [
+        say('lateStep', {
+          action: describeCommand(finding.step, translate),
+          time: formatTime(finding.at ?? 0),
+        }),
+        say('actBefore'),
+      ];
     case 'omittedStep': {
       const { objective, part } = finding;
       const unmet = objective === null ? '' : say('unmet', { name: nameObjective(objective) });
@@ -121,10 +129,18 @@ function explain(finding: Finding, context: FindingContext): Explanation {
   }
 }
 
+function explainSharedSource({ kind, sharedSource }: Finding, { translate }: FindingContext): Explanation {
+  const say = (key: string) => translate(`debrief:finding.${key}`, { ...sharedSource });
+  return [
+    `${say('sharedSource')}. ${say(kind === 'exposure' ? 'exposure' : 'sharedSourceRisk')}`,
+    say('moveCord'),
+  ];
+}
+
 export function describeFinding(finding: Finding, context: FindingContext): FindingText {
   const { translate, formatTime } = context;
   const { at, action } = finding;
-  const [fact, advice] = explain(finding, context);
+  const [fact, advice] = (finding.sharedSource ? explainSharedSource : explain)(finding, context);
   if (action === null) return { action: '', fact, advice };
   const params = { time: formatTime(at ?? 0), action: describeCommand(action, translate) };
   return { action: translate('debrief:finding.action', params), fact, advice };

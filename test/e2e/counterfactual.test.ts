@@ -41,7 +41,7 @@ it('the debrief lists the paused node first and replays the failure with that we
   const first = page
     .getByRole('region', { name: 'Findings' })
     .getByRole('listitem')
-    .filter({ hasText: 'That made the outage longer.' });
+    .filter({ hasText: 'That caused avoidable downtime.' });
   await first.getByText('your run has 856 user-minutes of downtime instead of 103,247.').waitFor();
   expect(await first.first().textContent()).toContain('NODE2 was paused.');
   await first.getByRole('button', { name: 'Try it with the fix' }).click();

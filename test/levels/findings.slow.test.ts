@@ -48,12 +48,26 @@ const write = (finding: Finding, language: (typeof translatedLanguageIds)[number
     }),
   );
 
+const MEDALS = ['none', 'bronze', 'silver', 'gold'];
+
+/** Retries a finding as the debrief offers, with Help. Returns whether the medal is better or the finding is gone. */
+function isBetterOnRetry(session: Session, finding: Finding): boolean {
+  const retried = followHelp(session.fork(ms(getRetryTime(session, finding)))).session;
+  const [before, after] = [session, retried].map((one) => MEDALS.indexOf(one.report().medal)) as [
+    number,
+    number,
+  ];
+  const listIds = () => listFindings(retried, exhaust(analyzeRunStepwise(retried))).map(({ id }) => id);
+  return after > before || (after === before && !listIds().includes(finding.id));
+}
+
 describe('the first finding names the mistake, and not what followed from it (F1, F5)', () => {
   it.each([
     ['00', 'cables-the-wrong-device', 'step.connectCable', /NIC1 of NODE2/],
     ['01', 'one-feed', 'weakness.singleFeed', /NODE1 does not have two working power feeds/],
     ['01', 'tidies-cables', 'outage.disconnectCable', /neither required nor a covered test/],
     ['02', 'forgets-the-array', 'step.connectCable', /power supply 2 of ARRAY1/],
+    ['02', 'same-power-strip', 'weakness.singleFeed', /Both power supplies of NODE1 were on PDU-A/],
     ['03', 'the-other-network', 'weakness.heartbeatsOff', /“Public” network carries no heartbeats/],
     ['05', 'reads-for-long', 'waiting', /Find the cause sooner/],
     ['06', 'overlooks-exchange', 'cause.no-exchange', /Install Exchange: NODE2/],
@@ -61,7 +75,7 @@ describe('the first finding names the mistake, and not what followed from it (F1
     ['10', 'two-editions', 'step.installWindows', /NODE2, Enterprise Edition/],
     ['12', 'dismounts-first', 'overrun.dismountStore', /Prepare everything/],
     ['16', 'one-owner-only', 'step.setResourceProperties', /Disk S:/],
-    ['21', 'one-step-ahead', 'weakness.noAntiAffinity', /made the outage longer/],
+    ['21', 'one-step-ahead', 'weakness.noAntiAffinity', /caused avoidable downtime/],
     ['23', 'takes-a-local-quorum', 'deadEnd.createCluster', /could not be completed/],
     ['43', 'deletes-logs', 'mailLoss.deletedLogs', /Move logs instead/],
     ['44', 'restores-in-place', 'step.moveDataFile', /service sooner/],
@@ -72,6 +86,22 @@ describe('the first finding names the mistake, and not what followed from it (F1
     const first = play(level, name).findings[0] ?? expect.fail('no finding');
     expect([first.id, write(first)]).toEqual([id, expect.stringMatching(text)]);
   });
+});
+
+it('names a mistake that the trainee repaired after its outage', () => {
+  const state = listFaultyRuns('02-two-of-everything').find(({ name }) => name === 'same-power-strip');
+  const { session } = followHelp(state?.create() ?? expect.fail());
+  const [first] = listFindings(session, exhaust(analyzeRunStepwise(session)));
+  expect(session.report()).toMatchObject({ outcome: 'won', medal: 'silver' });
+  expect(write(first ?? expect.fail())).toMatch(/were on PDU-A\. That caused avoidable downtime/);
+});
+
+it('names a step that came only after the next failure, and a retry from there is better', () => {
+  const state = listFaultyRuns('07-three-and-one').find(({ name }) => name === 'leaves-the-node-dead');
+  const { session } = followHelp(state?.create() ?? expect.fail());
+  const [first = expect.fail()] = listFindings(session, exhaust(analyzeRunStepwise(session)));
+  expect(write(first)).toMatch(/this step was still open: .*NODE1/);
+  expect(isBetterOnRetry(session, first)).toBe(true);
 });
 
 it('gives the same mistake the same ID on every seed (F4)', () => {
@@ -108,19 +138,6 @@ const states = listBuiltInLevelIds()
     ),
   );
 
-const MEDALS = ['none', 'bronze', 'silver', 'gold'];
-
-/** Retries a finding as the debrief offers, with Help. Returns whether the medal is better or the finding is gone. */
-function isBetterOnRetry(session: Session, finding: Finding): boolean {
-  const retried = followHelp(session.fork(ms(getRetryTime(session, finding)))).session;
-  const [before, after] = [session, retried].map((one) => MEDALS.indexOf(one.report().medal)) as [
-    number,
-    number,
-  ];
-  const listIds = () => listFindings(retried, exhaust(analyzeRunStepwise(retried))).map(({ id }) => id);
-  return after > before || (after === before && !listIds().includes(finding.id));
-}
-
 describe('a result below gold has a finding (F1), whose advice makes the run better (F2)', () => {
   const results: { readonly name: string; readonly isBetter: boolean }[] = [];
   afterAll(() => {
@@ -141,5 +158,13 @@ describe('a result below gold has a finding (F1), whose advice makes the run bet
     results.push({ name: `${name} (${first.id})`, isBetter });
     // The other advice is a rule in words, which Help does not always follow.
     if (analysis.wayOut !== null) expect(isBetter).toBe(true);
+  });
+});
+
+describe('a run that is completed after a mistake has a finding unless it earns gold (F1)', () => {
+  it.each(sample(states, 37))('in level %s', (_, state) => {
+    const { session } = followHelp(state.create());
+    const findings = listFindings(session, exhaust(analyzeRunStepwise(session)));
+    if (session.report().medal !== 'gold') expect(findings).not.toEqual([]);
   });
 });

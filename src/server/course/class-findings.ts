@@ -70,6 +70,7 @@ async function listQuestions(services: ServerServices, { activities, rows }: Gra
         objective: question.objective,
         objectiveTitles,
         page: question.reference?.handbook,
+        fact: question.reference?.facts[0],
         askedOf: [],
         missedBy: [],
       };

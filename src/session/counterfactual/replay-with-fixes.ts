@@ -49,6 +49,7 @@ class WeaknessFixer {
   private pending: readonly ExistingWeakness[];
   private readonly submitted = new Set<string>();
   private readonly takenPorts = new Set<PortId>();
+  private readonly fixedPorts = new Set<PortId>();
   private readonly target: ReplayTarget;
   private readonly budget: WorkBudget;
 
@@ -75,6 +76,11 @@ class WeaknessFixer {
     const world = this.target.world();
     const redirect = (id: PortId) => (this.takenPorts.has(id) ? findFreeOutlet(world, id) : undefined) ?? id;
     return { ...command, from: redirect(command.from), to: redirect(command.to) };
+  }
+
+  /** Whether the trainee's own, later repair of a connection would unplug the cable that a fix has put there. */
+  undoesFix(command: Command): boolean {
+    return command.type === 'disconnectCable' && this.fixedPorts.has(command.port);
   }
 
   /** Returns the next time at which to attempt a fix. */
@@ -107,7 +113,10 @@ class WeaknessFixer {
       const key = serializeCanonical(command);
       if (this.submitted.has(key) || !this.target.query(command).ok) continue;
       this.submitted.add(key);
-      if (command.type === 'connectCable') this.takenPorts.add(command.to);
+      if (command.type === 'connectCable') {
+        this.takenPorts.add(command.to);
+        this.fixedPorts.add(command.from);
+      }
       this.target.submit(command, 'script');
     }
   }
@@ -141,8 +150,8 @@ export function replayLogWithFixes(
     fixer.passTo(at);
     budget.spend('command');
     const command = fixer.withFreeOutlet(entry.command);
-    if (target.query(command).ok && !wouldShutDown(target.world(), command, toFix))
-      target.submit(command, actor);
+    const isObsolete = fixer.undoesFix(command) || wouldShutDown(target.world(), command, toFix);
+    if (!isObsolete && target.query(command).ok) target.submit(command, actor);
   }
   fixer.passTo(until);
 }

@@ -33,6 +33,7 @@ function getId(detail: FindingDetail, action: Command | null): string {
       return `deadEnd.${action?.type}`;
     case 'omittedStep':
     case 'slowRecovery':
+    case 'lateStep':
       return `step.${detail.step.type}`;
     case 'ownOutage':
       return `${detail.isOverrun ? 'overrun' : 'outage'}.${action?.type}`;

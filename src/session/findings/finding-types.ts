@@ -26,6 +26,8 @@ export type FindingDetail =
   /** The run could be completed until this action, and not afterward. `part` is what it then lacked. */
   | { readonly kind: 'deadEnd'; readonly part: MissingPart | null }
   | { readonly kind: 'slowRecovery'; readonly step: Command }
+  /** The step was possible from `dueAt`, but the trainee took it only after the next outage. */
+  | { readonly kind: 'lateStep'; readonly step: Command; readonly dueAt: number }
   /** `part` is what followed for the unmet `objective`. */
   | {
       readonly kind: 'omittedStep';
@@ -52,4 +54,6 @@ export type Finding = FindingDetail & {
   readonly at: number | null;
   /** The trainee's command, if one caused it. */
   readonly action: Command | null;
+  /** Set if a device had one power feed because all of its cords led to the same source. */
+  readonly sharedSource?: { readonly device: string; readonly source: string };
 };

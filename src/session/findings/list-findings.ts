@@ -8,12 +8,13 @@ import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
 import { listLostTime, listReplayedFindings, type Replays } from './lost-time.ts';
 import {
+  listMissedSteps,
   listObstacles,
   listOpenCauses,
-  listSkippedShortcuts,
   listUndoneObjectives,
   namesOnlyConsequence,
 } from './open-work.ts';
+import { withSharedSource } from './shared-source.ts';
 import { listYearFindings } from './year-findings.ts';
 
 function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): readonly Finding[] {
@@ -51,14 +52,7 @@ function removeRepeats(findings: readonly Finding[]): readonly Finding[] {
   return findings.filter((_, index) => keys.indexOf(keys[index] as string) === index);
 }
 
-/**
- * Lists the findings of a lab, case or year, the one that mattered most first (F1). What kept a run from being completed
- * precedes unsafe work, then unfinished work, and then downtime. Until `replays` are available, the list can be
- * shorter, but it never begins differently.
- */
-export function listFindings(session: Session, replays: Replays | null): readonly Finding[] {
-  const { score } = getLevelActivity(session.level);
-  if (score !== 'downtime') return score === 'year' ? listYearFindings(session.frame().world) : [];
+function listRunFindings(session: Session, replays: Replays | null): readonly Finding[] {
   const report = session.report();
   const conduct = listConduct(session, report);
   const causes = listOpenCauses(session);
@@ -67,9 +61,9 @@ export function listFindings(session: Session, replays: Replays | null): readonl
     const isSlow = report.assessment === undefined || getMedalLimits(report).downtime !== 'gold';
     const lostTime = isSlow ? listLostTime(session, report, replays) : [];
     const isUnexplained = isSlow && replays !== null && [...conduct, ...causes, ...lostTime].length === 0;
-    const shortcuts = isUnexplained ? listSkippedShortcuts(session) : [];
+    const steps = isUnexplained ? listMissedSteps(session) : [];
     const diagnosis = isSlow && replays === null ? [] : listDiagnosis(report);
-    return removeRepeats([...conduct, ...causes, ...leftBehind, ...lostTime, ...shortcuts, ...diagnosis]);
+    return removeRepeats([...conduct, ...causes, ...leftBehind, ...lostTime, ...steps, ...diagnosis]);
   }
   const unmet = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null);
   const losses = unmet?.predicate.kind === 'mailRecovered' ? conduct.filter(({ action }) => action) : [];
@@ -89,6 +83,17 @@ export function listFindings(session: Session, replays: Replays | null): readonl
 }
 
 /**
+ * Lists the findings of a lab, case or year, the one that mattered most first (F1). What kept a run from being completed
+ * precedes unsafe work, then unfinished work, and then downtime. Until `replays` are available, the list can be
+ * shorter, but it never begins differently.
+ */
+export function listFindings(session: Session, replays: Replays | null): readonly Finding[] {
+  const { score } = getLevelActivity(session.level);
+  if (score !== 'downtime') return score === 'year' ? listYearFindings(session.frame().world) : [];
+  return listRunFindings(session, replays).map((finding) => withSharedSource(session, finding));
+}
+
+/**
  * Lists the findings, and then what added downtime without costing a medal. For a run in progress, it reveals no
  * cause and no step of the solution.
  */
@@ -99,5 +104,5 @@ export function reviewActions(session: Session, replays: Replays | null): readon
     report.outcome === 'running'
       ? [...listConduct(session, report), ...listWeaknesses(session, report)].filter(({ action }) => action)
       : listFindings(session, replays);
-  return removeRepeats([...findings, ...costly, ...exposures]);
+  return removeRepeats([...findings, ...costly, ...exposures.map((one) => withSharedSource(session, one))]);
 }

@@ -65,6 +65,7 @@ function getSubject(world: World, finding: Finding): Subject {
       return { names: listNames(finding.part.params), command: finding.step };
     case 'omittedStep':
     case 'slowRecovery':
+    case 'lateStep':
       return { names: [], command: finding.step };
     case 'lateRepair':
       return { names: listNames(finding.fault.data), command: null };

@@ -1,5 +1,5 @@
 // Finds what a run has left undone, with the same analyses that Help uses.
-import type { Command, ScoreReport, World } from '#domain';
+import type { Command, DomainEvent, ScoreReport, World } from '#domain';
 import {
   isObjectiveUnlocked,
   listRedundancyWeaknesses,
@@ -9,7 +9,7 @@ import {
   type MissingPartCode,
 } from '#domain/selectors';
 import { canPlanHelp } from '../help/availability.ts';
-import { listRoutes, matchSteps, type RunStep, resolveStep } from '../help/open-steps.ts';
+import { findDueTime, listRoutes, matchSteps, type RunStep, resolveStep } from '../help/open-steps.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import { findLogEntry } from '../recorded-run.ts';
 import {
@@ -100,13 +100,31 @@ export function listObstacles(session: Session, wayOut: WayOut | null): readonly
     .map((problem) => createFinding({ kind: 'openProblem', problem, step }));
 }
 
-/** Names the first step of the reference solution, which restores service sooner, that a slow run lacks. */
-export function listSkippedShortcuts(session: Session): readonly Finding[] {
-  const step = canPlanHelp(session)
-    ? matchSteps(session).find(({ given }) => given === undefined)
-    : undefined;
-  if (step === undefined) return [];
-  return [createFinding({ kind: 'slowRecovery', step: resolveStep(session.frame().world, step) })];
+/** Finds the first step that the trainee took only after a failure for which it would have prepared the cluster. */
+function findLateStep(world: World, steps: readonly RunStep[]): Finding | undefined {
+  const outages = world.events.filter(({ type, cause }) => type === 'users.lost' && cause.kind === 'fault');
+  const late = steps.flatMap((step) => {
+    const dueAt = findDueTime(world, { ...step, untilObjective: null }) ?? Number.POSITIVE_INFINITY;
+    const isOwnFault = ({ cause }: DomainEvent) =>
+      cause.kind === 'fault' && [step.fault, step.cause?.fault].some((id) => id === cause.fault);
+    const outage = outages.findLast(
+      (one) => dueAt < one.at && one.at < (step.givenAt ?? 0) && !isOwnFault(one),
+    );
+    return outage && step.given
+      ? createFinding({ kind: 'lateStep', step: step.given, dueAt }, { at: outage.at - 1 })
+      : [];
+  });
+  return late[0];
+}
+
+/** Explains downtime that no replay explains, by a step of the solution that came too late or not at all. */
+export function listMissedSteps(session: Session): readonly Finding[] {
+  const { world } = session.frame();
+  const steps = canPlanHelp(session) ? matchSteps(session) : [];
+  const late = findLateStep(world, steps);
+  if (late !== undefined) return [late];
+  const skipped = steps.find(({ given }) => given === undefined);
+  return skipped ? [createFinding({ kind: 'slowRecovery', step: resolveStep(world, skipped) })] : [];
 }
 
 /** Lists the required causes of a case that are open, those that were never fixed first. */

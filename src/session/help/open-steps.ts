@@ -13,6 +13,7 @@ import { hasResult } from './step-completion.ts';
 export interface RunStep extends SolutionStep {
   /** The trainee's command for this step, if they have issued one. */
   readonly given?: Command | undefined;
+  readonly givenAt?: number;
   /** Set if a cable must use the solution's own ports, although others usually serve as well. */
   readonly isStrict?: true;
 }
@@ -51,7 +52,8 @@ export function matchSteps(session: Session): readonly RunStep[] {
     since = isCase ? due : Math.max(since, due);
     const command = resolveStep(world, step);
     const index = unused.findIndex((deed) => deed.at >= since && isSameAction(command, deed.command));
-    return index < 0 ? step : { ...step, given: unused.splice(index, 1)[0]?.command };
+    const [deed] = index < 0 ? [] : unused.splice(index, 1);
+    return deed === undefined ? step : { ...step, given: deed.command, givenAt: deed.at };
   });
 }
 

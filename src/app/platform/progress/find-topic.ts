@@ -26,7 +26,9 @@ const findTopic = (group: string, name: string | number | undefined) => topicsBy
 export const findTopicOfLevel = (levelId: string): string | null =>
   (findModuleOfLevel(levelId) && findTopic('lab', Number.parseInt(levelId, 10))) ?? null;
 
-export const findTopicOfPage = (page: string | undefined): string | null => findTopic('page', page) ?? null;
+/** Returns the topic of a question's first fact or, failing that, of its handbook page. */
+export const findTopicOfSource = (fact: string | undefined, page: string | undefined): string | null =>
+  findTopic('fact', fact) ?? findTopic('page', page) ?? null;
 
 function findSpecificTopic({ id, step, causeKind }: TopicSubject): string | undefined {
   const [group = '', name] = id.split('.');

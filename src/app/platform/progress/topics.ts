@@ -1,7 +1,7 @@
 import type { CauseKind, CommandType, Constraint, FaultKind, UnsafeAct, WeaknessId } from '#domain';
 import type { MissingPartCode } from '#domain/selectors';
 
-/** What a topic explains. Except for `page` and `lab`, the keys are the first parts of finding IDs. */
+/** What a topic explains. Except for `page`, `fact` and `lab`, the keys are the first parts of finding IDs. */
 interface TopicContents {
   readonly weakness?: readonly WeaknessId[];
   readonly unsafe?: readonly (UnsafeAct['rule'] | Constraint['kind'])[];
@@ -15,6 +15,8 @@ interface TopicContents {
   readonly other?: readonly ('lateRepair' | 'wrongDiagnosis')[];
   /** Handbook pages, which identify the topics of questions. */
   readonly page?: readonly string[];
+  /** Facts, for questions whose handbook page covers several topics. */
+  readonly fact?: readonly string[];
   /** The numbers of the levels whose other findings belong to this topic. */
   readonly lab?: readonly number[];
 }
@@ -28,7 +30,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
   },
   'hardware/rack': { page: ['hardware', 'racks'], lab: [9, 51] },
   'hardware/power': {
-    weakness: ['singleFeed', 'powerFeedLost', 'noPowerHeadroom'],
+    weakness: ['singleFeed', 'powerFeedLost', 'upsLost', 'noPowerHeadroom'],
     unsafe: ['powerCut', 'trippedBreaker'],
     missing: [
       'powerFeeds',
@@ -42,6 +44,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
     fault: ['power'],
     cause: ['powerLoss', 'singlePowerFeed', 'powerOverload'],
     step: ['power', 'resetBreaker'],
+    fact: ['L-65', 'F-28', 'HW-29', 'HW-31', 'HW-33', 'HW-34', 'HW-37', 'HW-40'],
     lab: [2, 64, 65],
   },
   'hardware/networks': {
@@ -120,7 +123,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
   },
   'quorum/arbitration': { unsafe: ['splitBrain'], page: ['arbitration'] },
   'quorum/quorum-disk': {
-    weakness: ['quorumOnDataDisk', 'quorumLogSmall', 'recoveryMode'],
+    weakness: ['quorumOnDataDisk', 'quorumInServerGroup', 'quorumLogSmall', 'recoveryMode'],
     missing: ['planQuorumDisk'],
     cause: ['quorumLog'],
     page: ['quorum', 'single-quorum', 'rescue', 'cluster-does-not-start'],
@@ -245,7 +248,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
   'current-clusters/lost-quorum': { missing: ['quorumForced'], lab: [72] },
   'current-clusters/drain': {
     weakness: ['quarantineLoosened', 'heartbeatThreshold'],
-    unsafe: ['drainFirst'],
+    unsafe: ['drainFirst', 'witnessFirst'],
     missing: ['nodeNotResumed'],
     page: ['drain'],
     lab: [70, 73, 74],

@@ -108,6 +108,14 @@ function RunControls(props: RowProps) {
           { label: t(`action.${toggled}`), onAction: toggle },
           { label: t('activities.settings'), onAction: () => setDialog('settings') },
           ...listLinks(activity),
+          ...(activity.kind === 'lab'
+            ? [
+                {
+                  label: t('tools.notes'),
+                  href: hrefOf({ screen: 'trainer', classId: activity.id, view: 'notes' }),
+                },
+              ]
+            : []),
         ]}
       />
       {dialog === 'settings' && (

@@ -7,6 +7,7 @@ import {
   describeProblem,
   describeWeakness,
 } from '#content';
+import type { Command } from '#domain';
 import { formatNumber, i18n, selectTranslation, t, translate } from '#i18n';
 import { formatComponentName } from '../../../play/room/incident/component-name.ts';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
@@ -32,6 +33,7 @@ const describe = (finding: ReportedFinding) =>
 /** Names a finding without addressing the trainee, and without the figures of one run. */
 export function nameFinding(finding: ReportedFinding): string {
   const action = finding.action === null ? '' : describeCommand(finding.action, translate);
+  if (finding.sharedSource) return t('debrief:finding.sharedSource', finding.sharedSource);
   switch (finding.kind) {
     case 'unsafeAct': {
       const { rule, constraint } = finding.act;
@@ -56,6 +58,8 @@ export function nameFinding(finding: ReportedFinding): string {
     case 'omittedStep':
     case 'slowRecovery':
       return t('courses:review.name.omittedStep', { subject: describeCommand(finding.step, translate) });
+    case 'lateStep':
+      return t('courses:review.name.lateStep', { subject: describeCommand(finding.step, translate) });
     case 'ownOutage':
       return t(`courses:review.name.${finding.isOverrun ? 'overrun' : 'costlyAction'}`, { subject: action });
     case 'yearLapse':
@@ -68,10 +72,18 @@ export function nameFinding(finding: ReportedFinding): string {
 
 /** Returns the sentences of the trainee's own debrief, without those that repeat the finding's name. */
 export function explainFinding(finding: ReportedFinding) {
-  const text = describe(finding);
-  const fact = finding.kind === 'unfixedCause' || text.fact === nameFinding(finding) ? '' : text.fact;
-  if (!('step' in finding) || finding.step === null) return { ...text, fact };
+  const { fact: fullFact, advice } = describe(finding);
+  const name = nameFinding(finding);
+  const quote = (key: 'action' | 'step', command: Command | null) =>
+    command === null ? '' : t(`courses:review.${key}`, { subject: describeCommand(command, translate) });
+  const isRepeat = finding.kind === 'unfixedCause' || fullFact === name;
+  const text = {
+    action: quote('action', finding.action),
+    fact: isRepeat ? '' : fullFact.replace(`${name}. `, ''),
+    advice,
+  };
+  if (!('step' in finding) || finding.step === null || finding.sharedSource || finding.kind === 'lateStep')
+    return text;
   const isNamed = finding.kind === 'omittedStep' || finding.kind === 'slowRecovery';
-  const subject = describeCommand(finding.step, translate);
-  return { ...text, fact, advice: isNamed ? '' : t('courses:review.step', { subject }) };
+  return { ...text, advice: isNamed ? '' : quote('step', finding.step) };
 }

@@ -7,7 +7,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { listCommonFindings } from './common-findings.ts';
 import { FindingCard, TopicCard } from './review-cards.tsx';
-import { listAnsweredTopics, listTopicResults } from './topic-results.ts';
+import { listAnsweredTopics, listTopicResults, withinModules } from './topic-results.ts';
 import { useClassFindings } from './use-class-findings.ts';
 import './findings.css';
 
@@ -19,6 +19,8 @@ interface ListProps {
   readonly activityNames?: ReadonlyMap<string, string>;
   /** The module that introduced the activity. Its predictions are listed even if no finding shares their topic. */
   readonly moduleId?: string | undefined;
+  /** The modules from which the course has a lab or an introduction. */
+  readonly taughtModules?: readonly string[];
 }
 
 /** Lists what a course or an activity should teach again, and to whom. It reloads when `version` changes. */
@@ -30,7 +32,7 @@ export function ReviewList(props: ListProps & { readonly id: string; readonly ve
     <>
       <ApiErrorNotice problem={problem} />
       {findings?.pending !== 0 && problem === null && <p role="status">{status}</p>}
-      {findings && <Lists {...props} findings={findings} />}
+      {findings && <Lists {...props} findings={withinModules(findings, props.taughtModules ?? [])} />}
       {findings !== null && findings.failed > 0 && (
         <p className="class-quiet">{t('review.failed', { count: findings.failed })}</p>
       )}

@@ -1,5 +1,10 @@
 import type { ClassFindings } from '#classroom';
-import { findTopicOfLevel, findTopicOfPage, type TopicSlide } from '../../../platform/progress/find-topic.ts';
+import { findModule } from '../../../platform/progress/course-order.ts';
+import {
+  findTopicOfLevel,
+  findTopicOfSource,
+  type TopicSlide,
+} from '../../../platform/progress/find-topic.ts';
 import { findLabForQuestion } from '../../../platform/progress/topic-labs.ts';
 
 type Question = ClassFindings['questions'][number];
@@ -20,9 +25,9 @@ export interface TopicResult {
   readonly questions: readonly Question[];
 }
 
-function findTopicOfQuestion({ page, objective }: Question): string {
+function findTopicOfQuestion({ fact, page, objective }: Question): string {
   const lab = findLabForQuestion({ objective, reference: { facts: [], ...(page && { handbook: page }) } });
-  return findTopicOfPage(page) ?? findTopicOfLevel(lab ?? '') ?? objective;
+  return findTopicOfSource(fact, page) ?? findTopicOfLevel(lab ?? '') ?? objective;
 }
 
 const getTopicOfVote = ({ module, screen }: ClassFindings['votes'][number]): string => `${module}/${screen}`;
@@ -30,6 +35,14 @@ const getTopicOfVote = ({ module, screen }: ClassFindings['votes'][number]): str
 export const listAnsweredTopics = ({ questions, votes }: ClassFindings): readonly string[] => [
   ...new Set([...questions.map(findTopicOfQuestion), ...votes.map(getTopicOfVote)]),
 ];
+
+/** Omits a posttest's questions about other modules. The objective of such a question is its module. */
+export const withinModules = (findings: ClassFindings, modules: readonly string[]): ClassFindings => ({
+  ...findings,
+  questions: findings.questions.filter(
+    ({ objective }) => !findModule(objective) || modules.includes(objective),
+  ),
+});
 
 const sortNames = (names: readonly string[]) => [...new Set(names)].sort((a, b) => a.localeCompare(b));
 

@@ -1,4 +1,4 @@
-import { type DeskOverview, rankDesks } from '#classroom';
+import { type DeskOverview, type ReportedFinding, rankDesks } from '#classroom';
 import { t } from '#i18n';
 import { type CompiledLevel, getCauseText, type LevelText } from '#levels';
 import { getLevelActivity } from '#session';
@@ -19,6 +19,8 @@ type Desk = Pick<DeskOverview, 'id' | 'row'>;
 
 export interface ContrastedRun extends SeatRunSummary {
   readonly isCompleted: boolean;
+  /** The run's first finding, so that the better of two faulty runs is not taken for the solution. */
+  readonly mistake?: ReportedFinding | undefined;
 }
 
 export interface ChartContent {
@@ -118,7 +120,11 @@ export function listDebriefContents(
   findings: readonly CommonFinding[],
 ): readonly DebriefContent[] {
   const causes = tallyCauses(runs, text);
-  const contrasted = selectContrastingRuns(desks, runs);
+  const open = findings.flatMap(({ occurrences }) => occurrences.filter(({ isCorrected }) => !isCorrected));
+  const contrasted = selectContrastingRuns(desks, runs).map((one) => ({
+    ...one,
+    mistake: open.find(({ run }) => run.seat === one.id)?.run.findings?.[0],
+  }));
   return [
     ...toCharts('causes', causes, CAUSES_PER_SLIDE),
     ...(getLevelActivity(level).hasDiagnosis

@@ -99,7 +99,7 @@ function KeyEvents(props: {
   readonly showsCauses: boolean;
 }) {
   const { t } = useTranslation(['presenter', 'class']);
-  const { keyEvents, log, isCompleted, causeIds } = props.run;
+  const { keyEvents, log, isCompleted, causeIds, mistake } = props.run;
   const causes = causeIds.flatMap((id) => getCauseText(props.text, id).summary ?? []);
   const format = createEventFormatter(log, keyEvents, (id) => props.text.objectives[id]?.title ?? id);
   const omitted = keyEvents.length - MAX_EVENTS;
@@ -108,6 +108,11 @@ function KeyEvents(props: {
       <h2>
         {props.name} · {t(isCompleted ? 'debrief.completed' : 'class:debrief.incomplete')}
       </h2>
+      {mistake && (
+        <p>
+          <CodeText text={t('debrief.mistake', { name: nameFinding(mistake) })} />
+        </p>
+      )}
       {props.showsCauses && causes.length > 0 && (
         <p className="class-quiet">
           <CodeText text={causes.join(' ')} />
