@@ -17,8 +17,7 @@ import type { Session } from '../session-types.ts';
 /** Something that was wrong at the time `at`, and that the trainee then fixed. */
 export type Fix = {
   readonly at: number;
-} & /** `actions` are the trainee's commands that match the solution's steps for the cause. */
-(
+} /** `actions` are the trainee's commands that match the solution's steps for the cause. */ & (
   | { readonly kind: 'cause'; readonly cause: string; readonly actions: readonly Command[] }
   | { readonly kind: 'problem'; readonly problem: Problem }
 );
