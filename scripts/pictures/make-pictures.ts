@@ -4,8 +4,10 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import UPNG from 'upng-js';
 import { build } from 'vite';
+import { listMistakenStates } from '#authoring';
 import { seconds } from '#kernel';
-import { playYear, scriptedOperator } from '#session';
+import { followHelp, playYear, type Session, scriptedOperator } from '#session';
+import { getBuiltInLevel } from '../../test/levels/support.ts';
 import { launchForScreenshots, newPage } from '../../test/support/browser.ts';
 import { CourseClient } from '../../test/support/class/course.ts';
 import { InstructorClient } from '../../test/support/class/instructor-client.ts';
@@ -15,7 +17,7 @@ import { findFreePort } from '../../test/support/free-port.ts';
 import { startVariant } from '../../test/support/level-variants.ts';
 import { DesktopDriver } from '../../test/support/screens/desktop-driver.ts';
 import { importRun, importText, openGamePage } from '../../test/support/screens/game-page.ts';
-import { sessionNearEvent, wonSession } from '../../test/support/screens/session-fixtures.ts';
+import { sessionNearEvent } from '../../test/support/screens/session-fixtures.ts';
 import { getPreviewUrl, servePreview } from '../../test/support/serve-built-app.ts';
 import { startYear } from '../../test/support/years.ts';
 
@@ -53,6 +55,14 @@ async function saveTitlePicture(page: Page): Promise<void> {
   const { data } = await devTools.send('Page.captureScreenshot', { format: 'webp', quality: 75, clip });
   writeFileSync('src/app/home/title/rack-room.webp', Buffer.from(data, 'base64'));
   await page.context().close();
+}
+
+/** Puts both power supplies of a node on one power strip, and completes the lab after the outage. */
+function playSharedPowerStrip(): Session {
+  const states = listMistakenStates(getBuiltInLevel('02-two-of-everything'), 1);
+  const state = states.find(({ name }) => name === 'same-power-strip');
+  if (state === undefined) throw new Error('Level 02 lacks the faulty run for the debrief');
+  return followHelp(state.create()).session;
 }
 
 /** Each scene starts at its route with an empty profile, and leads to the screen to capture. */
@@ -94,8 +104,9 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
   debrief: [
     '#/',
     async (page) => {
-      await importRun(page, wonSession());
+      await importRun(page, playSharedPowerStrip());
       await page.reload();
+      await page.locator('.place-figure canvas').waitFor();
     },
   ],
   sandbox: ['#/sandbox/n-plus-one', (page) => page.getByRole('button', { name: /^Node NODE1/ }).click()],
