@@ -94,8 +94,11 @@ function explain(finding: Finding, context: FindingContext): Explanation {
     }
     case 'missingPart':
       return [describeMissingPart(finding.part, translate), propose(finding.step)];
-    case 'openProblem':
-      return [describeProblem(finding.problem, translate), propose(finding.step)];
+    case 'openProblem': {
+      const { problem, step, isInitial } = finding;
+      const fix = isInitial && problem.kind === 'weakness' ? describeWeaknessFix(problem, translate) : '';
+      return [describeProblem(problem, translate), propose(step) || fix];
+    }
     case 'deadEnd': {
       const part = finding.part === null ? [] : [describeMissingPart(finding.part, translate)];
       return [[say('deadEnd'), ...part].join(' '), say('leaveOut')];

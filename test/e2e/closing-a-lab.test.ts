@@ -1,13 +1,20 @@
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { DAY_MS } from '#kernel';
-import { pageProblems } from '../support/browser.ts';
+import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { findInMenu, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
+import {
+  closeBriefing,
+  findInMenu,
+  joinClass,
+  signInAsInstructor,
+  tabAndPress,
+} from '../support/class/pages.ts';
 import { solutionOf } from '../support/class/solution.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const fixture = setUpServerAndBrowser();
@@ -63,4 +70,26 @@ it('closing lets a waiting run finish, and the dashboard then separates grades f
     trainees: [{ name: 'Eva' }],
   });
   expect(pageProblems(instructor)).toEqual([]);
+});
+
+it('the debrief of an unfinished run names its first finding once the lab is closed', async () => {
+  const { browser, server } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const course = await CourseClient.create(api, ['03-one-road-too-few']);
+  await course.setState(0, 'current');
+  const page = await joinClass(await newPage(browser), server, course.record.pin, 'Dee');
+  await button(page, /^Enter lab/).click();
+  await closeBriefing(page);
+  await page.getByText('Its debrief is available when it ends').waitFor({ state: 'attached' });
+  await course.setState(0, 'closed');
+  await page.goto(`${server.url}/#/class/${course.record.pin}`);
+  await button(page, /^Review: /).click();
+  await closeBriefing(page);
+  await chooseFrom(page, 'game', 'Interim debrief');
+  await page
+    .locator('.lead-card')
+    .getByText(/“Public” network carries no heartbeats/)
+    .waitFor();
+  await expectClean(page, 'unfinished run of a closed lab');
 });

@@ -5,7 +5,7 @@ import { listBuiltInLevelIds } from '#courseware';
 import { createTranslator } from '#courseware/translate';
 import { WRAP_UP_MS } from '#domain/selectors';
 import { translatedLanguageIds } from '#i18n/languages';
-import { exhaust, ms } from '#kernel';
+import { exhaust, minutes, ms } from '#kernel';
 import {
   analyzeRunStepwise,
   createSession,
@@ -15,6 +15,7 @@ import {
   getLevelActivity,
   getRetryTime,
   listFindings,
+  listFindingsAsItStands,
   listFixes,
   locateFinding,
   runScript,
@@ -66,7 +67,7 @@ describe('the first finding names the mistake, and not what followed from it (F1
     ['00', 'cables-the-wrong-device', 'step.connectCable', /NIC1 of NODE2/],
     ['01', 'one-feed', 'weakness.singleFeed', /NODE1 does not have two working power feeds/],
     ['01', 'tidies-cables', 'outage.disconnectCable', /neither required nor a covered test/],
-    ['02', 'forgets-the-array', 'step.connectCable', /power supply 2 of ARRAY1/],
+    ['02', 'forgets-the-array', 'weakness.singleFeed', /power supply 2 of ARRAY1/],
     ['02', 'same-power-strip', 'weakness.singleFeed', /Both power supplies of NODE1 were on PDU-A/],
     ['03', 'the-other-network', 'weakness.heartbeatsOff', /“Public” network carries no heartbeats/],
     ['05', 'reads-for-long', 'waiting', /Find the cause sooner/],
@@ -102,6 +103,17 @@ it('names a step that came only after the next failure, and a retry from there i
   const [first = expect.fail()] = listFindings(session, exhaust(analyzeRunStepwise(session)));
   expect(write(first)).toMatch(/this step was still open: .*NODE1/);
   expect(isBetterOnRetry(session, first)).toBe(true);
+});
+
+it.each([
+  ['02-two-of-everything', 100, ['singleFeed', 'singleFeed', 'singleFeed', 'singlePath', 'singlePath']],
+  ['03-one-road-too-few', 90, ['heartbeatsOff']],
+])('names every gap that was left in %s, and not the lab’s own failure', (id, minute, gaps) => {
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  session.advanceTo(ms(minutes(minute)));
+  const ids = listFindingsAsItStands(session).map((one) => one.id);
+  expect(ids.slice(0, gaps.length).sort()).toEqual(gaps.map((gap) => `weakness.${gap}`));
+  expect(ids.filter((one) => one.startsWith('fault.'))).toEqual([]);
 });
 
 it('gives the same mistake the same ID on every seed (F4)', () => {

@@ -4,7 +4,10 @@ import type { MailLossCause } from '../counterfactual/counterfactual-types.ts';
 import type { Problem } from '../repairs/problems.ts';
 import type { StoryEvent } from '../year/year-story.ts';
 
-/** What a finding is about. `step` is the first command for it that the run lacks. */
+/**
+ * What a finding is about. `step` is the first command for it that the run lacks. `isInitial` marks a weakness that
+ * the level began with, and that does not repeat another mistake.
+ */
 export type FindingDetail =
   /** Mail is missing at the end. `cause` is null if no action of the trainee lost it. */
   | { readonly kind: 'mailLoss'; readonly cause: MailLossCause['kind'] | null }
@@ -12,7 +15,7 @@ export type FindingDetail =
   /** The trainee introduced a weakness and left it behind. */
   | { readonly kind: 'weakness'; readonly weakness: Weakness }
   /** A weakness was present when an outage began, and fixing it first would have shortened the outage. */
-  | { readonly kind: 'exposure'; readonly weakness: Weakness }
+  | { readonly kind: 'exposure'; readonly weakness: Weakness; readonly isInitial: boolean }
   | {
       readonly kind: 'unfixedCause';
       readonly cause: string;
@@ -22,7 +25,12 @@ export type FindingDetail =
   | { readonly kind: 'undoneObjective'; readonly objective: string; readonly part: MissingPart | null }
   | { readonly kind: 'missingPart'; readonly part: MissingPart; readonly step: Command | null }
   /** A fault, damage or a weakness kept the run from being completed. */
-  | { readonly kind: 'openProblem'; readonly problem: Problem; readonly step: Command | null }
+  | {
+      readonly kind: 'openProblem';
+      readonly problem: Problem;
+      readonly step: Command | null;
+      readonly isInitial?: true;
+    }
   /** The run could be completed until this action, and not afterward. `part` is what it then lacked. */
   | { readonly kind: 'deadEnd'; readonly part: MissingPart | null }
   | { readonly kind: 'slowRecovery'; readonly step: Command }

@@ -99,7 +99,7 @@ export function listFindings(session: Session, replays: Replays | null): readonl
  */
 export function reviewActions(session: Session, replays: Replays | null): readonly Finding[] {
   const report = session.report();
-  const { costly = [], exposures = [] } = replays === null ? {} : listReplayedFindings(replays);
+  const { costly = [], exposures = [] } = replays === null ? {} : listReplayedFindings(session, replays);
   const findings =
     report.outcome === 'running'
       ? [...listConduct(session, report), ...listWeaknesses(session, report)].filter(({ action }) => action)

@@ -55,8 +55,17 @@ function getSubject(world: World, finding: Finding): Subject {
     case 'weakness':
     case 'exposure':
       return getProblemSubject(world, toWeaknessProblem(finding.weakness));
-    case 'openProblem':
-      return getProblemSubject(world, finding.problem);
+    case 'openProblem': {
+      const subject = getProblemSubject(world, finding.problem);
+      // The step names the port, and the problem only its device.
+      return {
+        ...subject,
+        names: [
+          ...listNames(finding.step).filter((name) => name.startsWith(`${subject.names[0]}/`)),
+          ...subject.names,
+        ],
+      };
+    }
     case 'unfixedCause':
       return { ...getCauseSubject(world, finding.cause), command: finding.step };
     case 'undoneObjective':

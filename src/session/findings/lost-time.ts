@@ -4,6 +4,7 @@ import type { RunAnalysis } from '../counterfactual/analyze-run.ts';
 import { USER_MINUTE } from '../counterfactual/counterfactual-types.ts';
 import { explainsExcessDowntime } from '../counterfactual/find-mistakes.ts';
 import { findLateRepair } from '../counterfactual/outage-reasons.ts';
+import { listOwnActions } from '../counterfactual/suspect-actions.ts';
 import { findLogEntry } from '../recorded-run.ts';
 import { sumLoss } from '../scoring/allowances.ts';
 import type { Session } from '../session-types.ts';
@@ -36,22 +37,33 @@ function findWaiting(session: Session, report: ScoreReport): Finding | null {
 }
 
 /** Lists the actions and the weaknesses without which a replay has less downtime. */
-export function listReplayedFindings({ mistakes, spared }: Replays) {
+export function listReplayedFindings(session: Session, { mistakes, spared }: Replays) {
+  const isOwnOutage = (outage: number) => listOwnActions(session).some(({ at }) => at === outage);
   const costly = mistakes
     .filter(({ lostUserMinutes, without }) => without < lostUserMinutes)
     .map((one) =>
       createFinding({ kind: 'costlyAction', userMs: (one.lostUserMinutes - one.without) * USER_MINUTE }, one),
     );
   const exposures = (spared.find((one) => one.weakness === 'all')?.parts ?? []).map(
-    ({ weakness, subject, outage }) =>
-      createFinding({ kind: 'exposure', weakness: { weakness, subject } }, { at: Math.max(0, outage - 1) }),
+    ({ weakness, subject, since, outage }) =>
+      createFinding(
+        { kind: 'exposure', weakness: { weakness, subject }, isInitial: since <= 0 && !isOwnOutage(outage) },
+        { at: Math.max(0, outage - 1) },
+      ),
   );
   return { costly, exposures };
 }
 
 function listIncidentFindings(session: Session, report: ScoreReport, replays: Replays) {
-  const { costly, exposures } = listReplayedFindings(replays);
+  const { costly, exposures } = listReplayedFindings(session, replays);
   if (explainsExcessDowntime(replays.mistakes[0], report)) return [...costly, ...exposures];
+  const all = replays.spared.find(({ weakness }) => weakness === 'all');
+  // If the weaknesses account for the whole excess, users did not wait for the trainee.
+  if (
+    all !== undefined &&
+    all.without * USER_MINUTE <= (report.floorUserMs ?? 0) + medalMargins.graceUserMs.gold
+  )
+    return [...exposures, ...costly];
   return [...exposures, ...[findWaiting(session, report) ?? []].flat(), ...costly];
 }
 

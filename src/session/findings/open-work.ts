@@ -22,6 +22,7 @@ import {
 import type { Session } from '../session-types.ts';
 import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
+import { getWorldAt } from './list-fixes.ts';
 import type { WayOut } from './way-out.ts';
 
 /** These say that users or nodes are down, which follows from a mistake and does not name it (F5). */
@@ -67,6 +68,19 @@ function listRedundancyProblems(session: Session, world: World): readonly Proble
   return initial.length > 0 || faults.length === 0 ? [...new Set([...initial, ...weaknesses])] : faults;
 }
 
+/**
+ * Lists the gaps in redundancy that a lab began with and that are still open. The lab's own failure can open a
+ * closed gap again, so each must also have been open just before it.
+ */
+function listInitialGaps(session: Session, world: World): readonly Problem[] {
+  if (world.goal.incident !== undefined) return [];
+  const failure = world.events.find(({ type, at }) => type === 'fault.struck' && at > 0);
+  const worlds = failure === undefined ? [world] : [world, getWorldAt(session, failure.at - 1)];
+  return listRedundancyWeaknesses(getWorldAtLogStart(session))
+    .map(toWeaknessProblem)
+    .filter((problem) => worlds.every((one) => isProblemPresent(one, problem)));
+}
+
 /** Explains the objective at which a run stopped, or its users who are down. Only `wayOut` supplies a step. */
 export function listObstacles(session: Session, wayOut: WayOut | null): readonly Finding[] {
   const { world } = session.frame();
@@ -78,6 +92,17 @@ export function listObstacles(session: Session, wayOut: WayOut | null): readonly
     ];
   const step = wayOut?.command ?? null;
   const moment = wayOut?.at == null ? undefined : { at: wayOut.at };
+  const gaps = current?.predicate.kind === 'redundancyRestored' ? listInitialGaps(session, world) : [];
+  const first = gaps.find((problem) => step !== null && concerns(step, problem));
+  if (gaps.length > 0)
+    return gaps
+      .toSorted((a, b) => Number(b === first) - Number(a === first))
+      .map((problem) =>
+        createFinding(
+          { kind: 'openProblem', problem, step: problem === first ? step : null, isInitial: true },
+          moment,
+        ),
+      );
   const problems = parts.some(({ code }) => code === 'risk') ? listRedundancyProblems(session, world) : [];
   const named = [
     ...parts.filter((part) => !isConsequence(part)).map((part) => ({ kind: 'missingPart', part }) as const),

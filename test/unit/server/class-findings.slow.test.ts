@@ -131,7 +131,7 @@ it('three planted mistakes head the list of a class of 30, and an erased trainee
   const findings = await course.findings();
   expect(summarize(findings)).toEqual([
     {
-      name: expect.stringMatching(/^NODE1 .*power/),
+      name: 'Both power supplies of NODE1 were on PDU-A',
       topic: 'hardware/power',
       trainees: listNames('Dan', 9),
       participants: 30,

@@ -112,7 +112,7 @@ function SeatPages(props: {
 function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRestart: () => void }) {
   const { t } = useTranslation(['class', 'room', 'teams']);
   const { game, team } = props.activeSeat;
-  const { mode, key, session, view, can } = game;
+  const { mode, key, session, view, can, isReview } = game;
   const [isConfirming, setConfirming] = useState(false);
   useEffect(() => {
     view.set({ kind: 'debrief' });
@@ -146,7 +146,11 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
     </Card>
   );
   return (
-    <DebriefView mode={mode} session={session} classRun={{ panel, retry, hasClusterView: can.clusterView }}>
+    <DebriefView
+      mode={mode}
+      session={session}
+      classRun={{ panel, retry, hasClusterView: can.clusterView, isReview }}
+    >
       {team && <TeamDebrief session={session} team={team} />}
     </DebriefView>
   );

@@ -17,5 +17,7 @@ export interface DebriefViewProps {
     /** The controls that replace the retry buttons. */
     readonly retry: ReactNode;
     readonly hasClusterView: boolean;
+    /** Whether the run is no longer graded, so that its findings can be shown before it ends. */
+    readonly isReview?: boolean;
   };
 }

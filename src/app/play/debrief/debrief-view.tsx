@@ -94,7 +94,9 @@ function LabDebrief(props: DebriefViewProps) {
   const run = { session, world, report, titleOf, nameCause };
   useFindingHistory(run, replays.search, isSolo && back === undefined);
   const fixes = useMemo(() => (report.medal === 'gold' ? listFixes(session) : []), [session, report]);
-  const hasFinding = isOver && report.medal !== 'gold' && report.assessment !== undefined;
+  const hasFinding = isOver
+    ? report.medal !== 'gold' && report.assessment !== undefined
+    : mode === 'watch' || classRun?.isReview === true;
   const hasLeadCard = hasFinding || (isOver && fixes.length > 0);
   const scores = isOver && !endedBeforeService(report) && (
     <>

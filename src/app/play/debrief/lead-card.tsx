@@ -61,10 +61,11 @@ export function FirstFindingCard(props: {
   const replays = getReplays(search);
   const [finding] = useMemo(() => listFindings(session, replays), [session, replays]);
   const title = t(report.outcome === 'won' ? 'lead.forGold' : 'lead.toComplete');
+  const fallback = report.outcome === 'running' ? 'lead.unfinished' : 'lead.compare';
   if (finding === undefined)
     return (
       <LeadCard title={title} tone="warning">
-        <p aria-live="polite">{t(replays === null ? 'spared.searching' : 'lead.compare')}</p>
+        <p aria-live="polite">{t(replays === null ? 'spared.searching' : fallback)}</p>
       </LeadCard>
     );
   const { at } = finding;

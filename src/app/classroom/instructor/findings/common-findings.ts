@@ -35,7 +35,9 @@ const CONSEQUENCES: readonly ReportedFinding['kind'][] = [
 
 /** Keeps one mistake from filling the list with its consequences. */
 const listMistakes = ({ findings }: ReviewedRun): readonly ReportedFinding[] =>
-  (findings ?? []).filter(({ kind }, index) => index === 0 || !CONSEQUENCES.includes(kind));
+  (findings ?? []).filter(
+    (one, index) => index === 0 || !CONSEQUENCES.includes(one.kind) || ('isInitial' in one && one.isInitial),
+  );
 
 function listLabFindings({ activity, levelId, runs }: ClassFindings['labs'][number]): CommonFinding[] {
   const groups = new Map<string, { topic: string | null; byName: Map<string, Occurrence> }>();

@@ -47,8 +47,13 @@ export function nameFinding(finding: ReportedFinding): string {
         ? describeMissingPart(deviation, translate)
         : describeWeakness(finding.weakness, translate);
     }
-    case 'openProblem':
-      return describeProblem(finding.problem, translate);
+    case 'openProblem': {
+      // A weakness has the same name whether or not the trainee repaired it after its outage.
+      const { problem, isInitial } = finding;
+      return isInitial && problem.kind === 'weakness'
+        ? describeWeakness(problem, translate)
+        : describeProblem(problem, translate);
+    }
     case 'missingPart':
       return describeMissingPart(finding.part, translate);
     case 'unfixedCause':
@@ -79,8 +84,8 @@ export function explainFinding(finding: ReportedFinding) {
   const isRepeat = finding.kind === 'unfixedCause' || fullFact === name;
   const text = {
     action: quote('action', finding.action),
-    fact: isRepeat ? '' : fullFact.replace(`${name}. `, ''),
-    advice,
+    fact: isRepeat ? '' : fullFact,
+    advice: name.includes(advice) ? '' : advice,
   };
   if (!('step' in finding) || finding.step === null || finding.sharedSource || finding.kind === 'lateStep')
     return text;
