@@ -37,7 +37,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
   ],
   // Stored data and grades come first, and a folder precedes its parent.
   byFolder: {
-    'src/server/{store,backup,archive}': ['released/{course-archive,earlier-servers}', 'server/*'],
+    'src/server/{store,backup,archive}': ['released/{course-archive,earlier-*}', 'server/*'],
     'src/{released,domain/engine}': [...EARLIER_SAVES, 'released/*', 'e2e/{upgrade,offline}'],
     'src/session/*save*': ['levels/save-mutations', 'unit/session/resume', ...EARLIER_SAVES],
     'src/app/platform/{store,progress}': [
@@ -46,7 +46,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/{domain/run,session/{scoring,counterfactual,findings}}': [...SCORING, 'unit/{domain/run,session}/*'],
     'src/server/lti': ['unit/server/*{lti,lms}*', 'e2e/lti*'],
-    'src/{server,classroom,api,schema}': [...SERVER, 'released/earlier-servers', 'modes/*'],
+    'src/{server,classroom,api,schema}': [...SERVER, 'released/earlier-*', 'modes/*'],
     'src/{lms,app/lms}': ['unit/lms/*', 'released/scorm', 'e2e/lms*', 'modes/*'],
     '{src/exam,items,exams}': [
       'unit/{exam,performance-tasks}/*',

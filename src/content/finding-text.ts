@@ -35,7 +35,7 @@ export interface FindingText {
 type Explanation = readonly [fact: string, advice: string];
 
 function explainLostTime(
-  finding: Extract<Finding, { kind: 'ownOutage' | 'costlyAction' | 'lateRepair' | 'waiting' }>,
+  finding: Extract<Finding, { kind: 'ownOutage' | 'costlyAction' | 'lateRepair' | 'lateStep' | 'waiting' }>,
   { translate, formatTime, formatUserMinutes }: FindingContext,
 ): Explanation {
   const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
@@ -51,6 +51,10 @@ function explainLostTime(
       const fault = describeDomainEvent(finding.fault, translate);
       return [say('lateRepair', { fault, time: formatTime(finding.at ?? 0) }), say('repairEarly')];
     }
+    case 'lateStep': {
+      const action = describeCommand(finding.step, translate);
+      return [say('lateStep', { action, time: formatTime(finding.at ?? 0) }), say('actBefore')];
+    }
     case 'waiting':
       return finding.isCase
         ? [say('diagnosing', cost), say('findSooner')]
@@ -59,7 +63,7 @@ function explainLostTime(
 }
 
 function explain(finding: Finding, context: FindingContext): Explanation {
-  const { translate, formatTime, nameObjective, nameCause } = context;
+  const { translate, nameObjective, nameCause } = context;
   const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
   const propose = (command: Command | null) =>
     command === null ? '' : say('step', { action: describeCommand(command, translate) });
@@ -105,14 +109,6 @@ function explain(finding: Finding, context: FindingContext): Explanation {
     }
     case 'slowRecovery':
       return [say('slowRecovery'), propose(finding.step)];
-    case 'lateStep':
-      return [
-        say('lateStep', {
-          action: describeCommand(finding.step, translate),
-          time: formatTime(finding.at ?? 0),
-        }),
-        say('actBefore'),
-      ];
     case 'omittedStep': {
       const { objective, part } = finding;
       const unmet = objective === null ? '' : say('unmet', { name: nameObjective(objective) });
@@ -121,6 +117,7 @@ function explain(finding: Finding, context: FindingContext): Explanation {
     case 'ownOutage':
     case 'costlyAction':
     case 'lateRepair':
+    case 'lateStep':
     case 'waiting':
       return explainLostTime(finding, context);
     case 'yearLapse':

@@ -14,8 +14,3 @@ describe.each(listVersionsWith('classes.db', earlierVersions))(
   'the database of rules version %s in the simulated release',
   (release) => checkServerUpgrade(release, 'database', () => next),
 );
-
-describe.each(listVersionsWith('center.backup', earlierVersions))(
-  'the backup of rules version %s',
-  (release) => checkServerUpgrade(release, 'backup'),
-);

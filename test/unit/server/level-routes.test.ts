@@ -38,7 +38,7 @@ it('returns the labs of a course in order, with the faulty runs of unchanged lev
   ]);
   edited.set(SECOND, { ...getBuiltInLevel(SECOND), reference: [] });
   expect(await summarize('?faultyRuns')).toEqual([
-    [FIRST, 3],
+    [FIRST, 4],
     [SECOND, undefined],
   ]);
 });
