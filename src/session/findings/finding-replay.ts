@@ -1,4 +1,4 @@
-// Tells how to replay a finding: what a replay without it saved, and where to resume the run for practice.
+// Finds the downtime that a replay without a finding saves, and the time from which to practice it.
 import type { Weakness } from '#domain';
 import type { ExistingWeakness, TimedCommand } from '../counterfactual/counterfactual-types.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';

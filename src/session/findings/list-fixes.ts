@@ -14,10 +14,11 @@ import {
 } from '../repairs/problems.ts';
 import type { Session } from '../session-types.ts';
 
-/** Something that was wrong at the time `at`, and that the trainee then fixed. */
-export type Fix = {
-  readonly at: number;
-} /** `actions` are the trainee's commands that match the solution's steps for the cause. */ & (
+/**
+ * Something that was wrong at the time `at`, and that the trainee then fixed. `actions` are the trainee's
+ * commands that match the solution's steps for the cause.
+ */
+export type Fix = { readonly at: number } & (
   | { readonly kind: 'cause'; readonly cause: string; readonly actions: readonly Command[] }
   | { readonly kind: 'problem'; readonly problem: Problem }
 );
