@@ -29,7 +29,7 @@ export function playUntilStuck(
 ) {
   const session = createSession({ level, seed });
   const { deadlineMs } = level.setup;
-  runScriptAsTrainee(session, script, deadlineMs - 1, false);
+  runScriptAsTrainee(session, script, deadlineMs - 1, { mayClose: false });
   const { now, goal } = session.frame().world;
   const askedAt = (session.deeds().at(-1)?.at ?? 0) + PUZZLED_MS;
   const isStuck = goal.outcome === 'running' && goal.wrapUpFrom === null;

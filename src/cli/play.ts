@@ -1,23 +1,13 @@
-import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
-import { type LoadError, loadLevel, readYamlFile } from '#courseware';
+import { type LoadError, loadLevel } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
 import { WRAP_UP_MS } from '#domain/selectors';
-import { err, exhaust, ok, type Result } from '#kernel';
-import {
-  type CompiledLevel,
-  type CompiledScriptStep,
-  compileSteps,
-  LevelErrorCollector,
-  type LevelValuePath,
-  parseWithSchema,
-  solutionSchema,
-} from '#levels';
+import { exhaust, ok } from '#kernel';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import {
   analyzeRunStepwise,
   canPlanHelp,
   createSession,
-  filterByVariants,
   followHelp,
   type HelpCounts,
   type RunAnalysis,
@@ -27,9 +17,10 @@ import {
   type Session,
 } from '#session';
 import { withProductVersion } from '#version';
+import { readCommandFile } from './command-file.ts';
 import { formatFindingLines, reportFindings } from './finding-report.ts';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
-import { openSaveOrReport } from './read-save.ts';
+import { findBuiltInLevel, openSaveOrReport } from './read-save.ts';
 import {
   formatCounterfactualLines,
   formatMistakeLines,
@@ -64,7 +55,10 @@ export async function runPlayCommand(
   const { from, seed } = options;
   if (name === undefined && from !== undefined) {
     const session = await openSaveOrReport(from, output);
-    return session === null ? exitCodes.badInput : playSession(session, options, output);
+    if (session === null) return exitCodes.badInput;
+    // A save contains only the variants that its seed selected.
+    const template = session.level.drawn === undefined ? null : findBuiltInLevel(session.level.id);
+    return playSession(session, template, options, output);
   }
   if (name === undefined || from !== undefined)
     return reportUsageError(output, {
@@ -73,27 +67,35 @@ export async function runPlayCommand(
     });
   const level = loadLevel(name, seed);
   if (!level.ok) return reportLoadError(output, level.error);
-  return playSession(createSession({ level: level.value, seed }), options, output);
+  return playSession(createSession({ level: level.value, seed }), level.value, options, output);
 }
 
-function playSession(start: Session, options: PlayOptions, output: Output): number {
-  const { until: untilMs, helpFrom, json, save } = options;
-  const script = chooseScript(start.level, options);
+/** @param template the level with all of its variants, if it is available */
+function playSession(
+  start: Session,
+  template: CompiledLevel | null,
+  options: PlayOptions,
+  output: Output,
+): number {
+  const { until: cutoffMs = Infinity, commands, helpFrom, json, save } = options;
+  const script =
+    commands === undefined
+      ? ok(options.solution ? start.level.reference : [])
+      : readCommandFile(commands, start.level, template, output);
   if (!script.ok) return reportLoadError(output, script.error);
   if (helpFrom !== undefined && !canPlanHelp(start))
     return reportUsageError(output, {
       message: 'Help has no next step for this level.',
       remedy: 'Use --help-from with a lab or case whose solution completes it.',
     });
-  const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, start.level.setup.deadlineMs + WRAP_UP_MS + 1);
   const writeSave = (session: Session) =>
     save === undefined || writeOutputFile(save, JSON.stringify(withProductVersion(session.save())), output);
   let played: PlayedRun;
   try {
     played =
       helpFrom === undefined
-        ? playScript(start, script.value, limit)
-        : playWithHelp(start, script.value, helpFrom, limit);
+        ? playScript(start, script.value, cutoffMs)
+        : playWithHelp(start, script.value, helpFrom, cutoffMs);
   } catch (error) {
     // The session is intact up to the step that failed.
     writeSave(start);
@@ -123,8 +125,10 @@ interface PlayedRun {
   readonly help?: HelpCounts;
 }
 
-function playScript(session: Session, script: readonly CompiledScriptStep[], untilMs: number): PlayedRun {
-  const run = runScript(session, script, untilMs);
+const getEndMs = ({ level }: Session): number => level.setup.deadlineMs + WRAP_UP_MS + 1;
+
+function playScript(session: Session, script: readonly CompiledScriptStep[], cutoffMs: number): PlayedRun {
+  const run = runScript(session, script, getEndMs(session), cutoffMs);
   return { session, refused: [...run.refused, ...rejectRemainingSteps(session, script, run)] };
 }
 
@@ -132,9 +136,10 @@ function playWithHelp(
   start: Session,
   script: readonly CompiledScriptStep[],
   fromMs: number,
-  untilMs: number,
+  cutoffMs: number,
 ): PlayedRun {
-  const { refused } = runScriptAsTrainee(start, script, Math.min(fromMs, untilMs));
+  const untilMs = Math.min(cutoffMs, getEndMs(start));
+  const { refused } = runScriptAsTrainee(start, script, Math.min(fromMs, getEndMs(start)), { cutoffMs });
   const { session, actions, undone, restarts } = followHelp(start, { untilMs });
   return { session, refused, help: { actions, undone, restarts } };
 }
@@ -144,48 +149,6 @@ export function reportLoadError(output: Output, error: LoadError): number {
   return error.kind === 'usage'
     ? reportUsageError(output, error.error)
     : reportLevelErrors(output, error.errors);
-}
-
-function chooseScript(
-  level: CompiledLevel,
-  options: PlayOptions,
-): Result<readonly CompiledScriptStep[], LoadError> {
-  if (options.solution) return ok(level.reference);
-  const script = options.commands === undefined ? ok([]) : readScript(options.commands);
-  // A step with `for` applies only to its variant. A level without variants ignores the key.
-  return script.ok && level.drawn !== undefined ? ok(filterByVariants(level.drawn, script.value)) : script;
-}
-
-/** Reads a command file, either in `solution.yaml` format or as a plain list of steps or commands. */
-function readScript(path: string): Result<readonly CompiledScriptStep[], LoadError> {
-  if (!existsSync(path) || !statSync(path).isFile()) {
-    const remedy = 'Specify a YAML file in the same format as solution.yaml.';
-    return err({
-      kind: 'usage',
-      error: { message: `The file ${JSON.stringify(path)} was not found.`, remedy },
-    });
-  }
-  const file = readYamlFile(path);
-  if (file.problems.length > 0) return err({ kind: 'level', errors: file.problems });
-  const isList = Array.isArray(file.value);
-  const locate = ([, ...steps]: LevelValuePath) => file.locate(isList ? steps.slice(1) : steps);
-  const errors = new LevelErrorCollector(locate);
-  const shape = parseWithSchema(solutionSchema, asScript(file.value), ['solution'], errors);
-  const steps = shape === null ? [] : compileSteps(shape.steps, ['solution', 'steps'], errors);
-  return errors.list.length > 0 ? err({ kind: 'level', errors: errors.list }) : ok(steps);
-}
-
-/** Normalizes a command file to `solution.yaml` format by wrapping each bare command in a step. */
-function asScript(value: unknown): unknown {
-  if (Array.isArray(value)) return { steps: value.map(asStep) };
-  const steps =
-    typeof value === 'object' && value !== null ? (value as { steps?: unknown }).steps : undefined;
-  return Array.isArray(steps) ? { ...(value as object), steps: steps.map(asStep) } : value;
-}
-
-function asStep(step: unknown): unknown {
-  const isCommand = typeof step === 'object' && step !== null && 'type' in step && !('do' in step);
-  return isCommand ? { do: step } : step;
 }
 
 function toJson({ session, help }: PlayedRun, analysis: RunAnalysis): unknown {

@@ -28,14 +28,14 @@ export function readSaveText(path: string, output: Output): string | null {
 
 /** Like `openSaveOrReport`, for the JSON text or the parsed value of a save that was read from `path`. */
 export async function openSaveContent(path: string, save: unknown, output: Output): Promise<Session | null> {
-  const opened = await openAnySave(save, findLevel);
+  const opened = await openAnySave(save, findBuiltInLevel);
   if (opened.ok) return opened.value;
   const place = opened.error.path === '' ? '' : `${opened.error.path}: `;
   output.error(`${path}: ${place}${describeSaveFileError(opened.error, translateEnglish)}`);
   return null;
 }
 
-function findLevel(id: string): CompiledLevel | null {
+export function findBuiltInLevel(id: string): CompiledLevel | null {
   if (!listBuiltInLevelIds().includes(id)) return null;
   const level = loadLevel(id);
   return level.ok ? level.value : null;

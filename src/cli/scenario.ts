@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { describeReason } from '#content';
 import { createEnglishFormatter, readYamlFile, type UsageError } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
-import { isYamlName } from '#files';
+import { collectionLimits, isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import {
@@ -93,7 +93,7 @@ function listScenarioFiles(paths: readonly string[]): Result<readonly string[], 
 
 /** Reads the scenarios in a YAML file, or returns all of the file's errors. */
 export function readScenarios(path: string): Result<readonly TestScenario[], readonly LevelError[]> {
-  const file = readYamlFile(path);
+  const file = readYamlFile(path, 'names', collectionLimits);
   if (file.problems.length > 0) return err(file.problems);
   return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
 }

@@ -13,8 +13,8 @@ import { joinIgnoringCase, listFolderEntries } from './folders.ts';
 import { displayPath, readTextFile } from './text-file.ts';
 
 /** Reads and parses a YAML file, keeping source locations for error messages. */
-export function readYamlFile(path: string, kind?: YamlContentKind): YamlFile {
-  const text = readTextFile(path, yamlLimits);
+export function readYamlFile(path: string, kind?: YamlContentKind, limits = yamlLimits): YamlFile {
+  const text = readTextFile(path, limits);
   return text.ok
     ? parseYaml(text.value, displayPath(path), kind)
     : createUnreadableYamlFile(displayPath(path), text.error);

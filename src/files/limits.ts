@@ -4,25 +4,29 @@ import type { TextFileError } from './decode-text.ts';
 interface FileLimits {
   readonly bytes: number;
   readonly depth: number;
+  /** Selects the advice for a file that is too large. Without it, the advice is to shorten the file. */
+  readonly kind?: 'collection' | 'zip' | 'save' | 'progress' | 'evidence';
 }
 
 /**
- * Limits for level, test scenario and command files. The built-in files reach about 19 kB and a depth of 9.
+ * Limits for level, plan and command files. The built-in files reach about 19 kB and a depth of 9.
  */
 export const yamlLimits: FileLimits = { bytes: 512 * 1024, depth: 50 };
+/** Limits for a YAML file of test scenarios or questions, which its author can split. */
+export const collectionLimits: FileLimits = { ...yamlLimits, kind: 'collection' };
 /** Limits for a ZIP archive of levels. */
-export const zipLimits: FileLimits = { bytes: 8 * 1024 * 1024, depth: 0 };
+export const zipLimits: FileLimits = { bytes: 8 * 1024 * 1024, depth: 0, kind: 'zip' };
 /** Limits for JSON files. Progress and evidence files can contain several saves, so they may be larger. */
 export const jsonLimits = {
-  save: { bytes: 8 * 1024 * 1024, depth: 100 },
-  progress: { bytes: 32 * 1024 * 1024, depth: 100 },
-  evidence: { bytes: 32 * 1024 * 1024, depth: 100 },
+  save: { bytes: 8 * 1024 * 1024, depth: 100, kind: 'save' },
+  progress: { bytes: 32 * 1024 * 1024, depth: 100, kind: 'progress' },
+  evidence: { bytes: 32 * 1024 * 1024, depth: 100, kind: 'evidence' },
 } as const satisfies Readonly<Record<string, FileLimits>>;
 
 /** Returns an error if the size exceeds the limit, or null. Call this before reading the file. */
-export function findSizeError(bytes: number, { bytes: limit }: FileLimits): TextFileError | null {
+export function findSizeError(bytes: number, { bytes: limit, kind }: FileLimits): TextFileError | null {
   if (bytes <= limit) return null;
-  const params = { size: kilobytes(bytes), limit: kilobytes(limit) };
+  const params = { size: kilobytes(bytes), limit: kilobytes(limit), ...(kind && { cause: kind }) };
   return { line: 1, column: 1, code: 'file.large', params };
 }
 

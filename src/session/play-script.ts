@@ -14,13 +14,15 @@ import { advanceWorld } from './timeline.ts';
 
 /**
  * Runs a script in a session as the `script` actor, then advances until the run ends or `untilMs` is reached.
+ * To pause a run without bringing later steps forward, pass `cutoffMs`.
  */
 export function runScript(
   session: Session,
   script: readonly CompiledScriptStep[],
   untilMs: number,
+  cutoffMs?: number,
 ): ScriptResult {
-  return runScriptOnTarget(sessionToScriptTarget(session), script, untilMs);
+  return runScriptOnTarget(sessionToScriptTarget(session), script, untilMs, cutoffMs);
 }
 
 /** Adapts a session for running scripts. `actorOf` determines the actor that is logged for each command. */
@@ -81,12 +83,12 @@ export function runScriptAsTrainee(
   session: Session,
   script: readonly CompiledScriptStep[],
   untilMs: number,
-  mayClose = true,
+  { mayClose = true, cutoffMs = Infinity } = {},
 ): ScriptResult {
   const target = sessionToScriptTarget(session, getActor);
   const isLeftOut = ({ type }: Command) =>
     target.world().now >= untilMs || (type === 'closeIncident' && !mayClose);
   const submit = (command: Command): CommandResult =>
     isLeftOut(command) ? { ok: true, warnings: [] } : target.submit(command);
-  return runScriptOnTarget({ ...target, submit }, script, untilMs);
+  return runScriptOnTarget({ ...target, submit }, script, untilMs, cutoffMs);
 }

@@ -35,13 +35,17 @@ export interface ScriptResult {
 /**
  * Runs a script, then advances until the run ends or `untilMs` is reached. If the script leaves a wrap-up open,
  * it is closed without a diagnosis as soon as the required repairs are complete.
+ *
+ * @param untilMs ends all waiting. The remaining steps run at that time if their commands are allowed.
+ * @param cutoffMs pauses the run. Nothing that is due later happens, so the run is a prefix of the full run.
  */
 export function runScriptOnTarget(
   target: ScriptTarget,
   script: readonly CompiledScriptStep[],
   untilMs: number,
+  cutoffMs = Infinity,
 ): ScriptResult {
-  return exhaust(runStepwise(target, script, untilMs));
+  return exhaust(runStepwise(target, script, untilMs, cutoffMs));
 }
 
 /** Like `runScriptOnTarget`, but yields after each event so that the caller can interleave other work. */
@@ -49,29 +53,42 @@ export function* runStepwise(
   target: ScriptTarget,
   script: readonly CompiledScriptStep[],
   untilMs: number,
+  cutoffMs = Infinity,
 ): Generator<void, ScriptResult> {
   const refused: RejectedStep[] = [];
   let given = 0;
+  const wait: Wait = function* (done, endMs = Infinity) {
+    const limitMs = Math.min(endMs, untilMs);
+    const isDone = yield* advanceUntil(target, Math.min(limitMs, cutoffMs), done);
+    const { now } = target.world();
+    return now < cutoffMs || (now === cutoffMs && (isDone || now >= limitMs));
+  };
   for (const [index, step] of script.entries()) {
-    if (!(yield* waitFor(target, step, untilMs))) break;
+    if (!(yield* waitForStep(target, step, wait))) return { refused, given };
+    const { now, goal } = target.world();
+    if (goal.outcome !== 'running' || (now >= untilMs && !isAllowed(target, step.command))) break;
     const command = resolvePlaceholders(target.world(), step.command);
     const result = target.submit(command);
     given = index + 1;
     if (!result.ok) refused.push({ step: index + 1, command, verdict: result });
     // As at the command prompt, the next step waits for a copy.
-    yield* advanceUntil(target, untilMs, () => listRunningCopies(target.world()).length === 0);
+    if (!(yield* wait(() => listRunningCopies(target.world()).length === 0))) return { refused, given };
   }
-  yield* advanceUntil(target, untilMs, () => isWrappingUp(target.world()) && isRepaired(target.world()));
-  yield* close(target);
+  if (yield* wait(() => isWrappingUp(target.world()) && isRepaired(target.world())))
+    yield* close(target, cutoffMs);
   return { refused, given };
 }
 
+/** Advances until `done` is true or `endMs` is reached. Returns false if the cutoff comes first. */
+type Wait = (done: () => boolean, endMs?: number) => Generator<void, boolean>;
+
 /** Closes a run that is repaired or past its deadline, and lets any recovery in progress finish. */
-function* close(target: ScriptTarget): Generator<void> {
+function* close(target: ScriptTarget, cutoffMs: number): Generator<void> {
+  const closesBy = () => target.world().goal.closesBy;
   const finishClosing = () =>
-    advanceUntil(target, target.world().goal.closesBy ?? 0, () => target.world().goal.closesBy === null);
+    advanceUntil(target, Math.min(cutoffMs, closesBy() ?? 0), () => closesBy() === null);
   const isPastDeadline = target.world().now >= target.world().goal.deadlineMs;
-  if (isPastDeadline) yield* finishClosing();
+  if (isPastDeadline && !(yield* finishClosing()) && target.world().now >= cutoffMs) return;
   if (!isWrappingUp(target.world()) || !(isPastDeadline || isRepaired(target.world()))) return;
   target.submit({ type: 'closeIncident' });
   yield* finishClosing();
@@ -79,20 +96,15 @@ function* close(target: ScriptTarget): Generator<void> {
 
 const isRepaired = (world: World): boolean => listUnfixedRequiredCauseIds(world).length === 0;
 
-/** Waits for a step's preconditions. Returns false if the run ends or the time limit is reached first. */
-function* waitFor(target: ScriptTarget, step: CompiledScriptStep, untilMs: number): Generator<void, boolean> {
-  if (step.untilFault !== undefined)
-    yield* advanceUntil(target, untilMs, () => hasStruck(target.world(), `fault:${step.untilFault}`));
-  if (step.waitMs > 0)
-    yield* advanceUntil(target, Math.min(untilMs, target.world().now + step.waitMs), () => false);
-  const { untilObjective } = step;
-  if (untilObjective !== null)
-    yield* advanceUntil(target, untilMs, () => isMet(target.world(), untilObjective));
-  const timeoutAt = Math.min(untilMs, target.world().now + step.patienceMs);
-  if (!isAllowed(target, step.command))
-    yield* advanceUntil(target, timeoutAt, () => isAllowed(target, step.command));
-  const world = target.world();
-  return world.goal.outcome === 'running' && (world.now < untilMs || isAllowed(target, step.command));
+/** Waits for a step's preconditions in turn. Returns false if the cutoff comes first. */
+function* waitForStep(target: ScriptTarget, step: CompiledScriptStep, wait: Wait): Generator<void, boolean> {
+  const { untilFault, waitMs, untilObjective, patienceMs, command } = step;
+  return (
+    (yield* wait(() => untilFault === undefined || hasStruck(target.world(), `fault:${untilFault}`))) &&
+    (yield* wait(() => false, target.world().now + waitMs)) &&
+    (yield* wait(() => untilObjective === null || isMet(target.world(), untilObjective))) &&
+    (patienceMs === 0 || (yield* wait(() => isAllowed(target, command), target.world().now + patienceMs)))
+  );
 }
 
 const hasStruck = (world: World, id: string): boolean =>

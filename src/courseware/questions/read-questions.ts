@@ -6,6 +6,7 @@ import {
   type Syllabus,
   syllabusSchema,
 } from '#exam';
+import { collectionLimits } from '#files';
 import { err, ok, type Result } from '#kernel';
 import {
   type LevelError,
@@ -73,7 +74,7 @@ export function readQuestionFile(
   path: string,
   objectives: readonly ExamObjective[],
 ): ReadResult<readonly LocatedQuestion[]> {
-  const file = readYamlFile(path);
+  const file = readYamlFile(path, 'names', collectionLimits);
   if (file.problems.length > 0) return err(file.problems);
   const errors = new LevelErrorCollector(([, ...rest]) => file.locate(rest));
   const shape = parseWithSchema(questionFileSchema, file.value, ['items'], errors);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { hours, ms } from '#kernel';
+import type { CompiledScriptStep } from '#levels';
 import { createObjectiveTracker, createSession, runScript } from '#session';
 import { hasUnresolvedPlaceholders, resolvePlaceholders } from '../../../src/session/script-placeholders.ts';
-import { getFirstLevel } from '../../levels/support.ts';
+import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 
 const plug: Command = { type: 'connectCable', cableKind: 'power', from: '{hit}/psu1', to: 'PDU-A/out5' };
 
@@ -53,6 +54,46 @@ describe('scripts', () => {
     const { lostUserMs, floorUserMs } = session.report();
     expect(lostUserMs).toBeGreaterThan(0);
     expect(floorUserMs).toBe(lostUserMs);
+  });
+});
+
+describe('a cutoff', () => {
+  const step = { name: '', waitMs: 0, patienceMs: 0, untilObjective: null };
+  const command: Command = { type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out2' };
+  const play = (first: Partial<CompiledScriptStep>) => {
+    const session = createSession({ level: getFirstLevel(), seed: 2 });
+    const script = [
+      { ...step, command, ...first },
+      { ...step, command },
+    ];
+    const { given } = runScript(session, script, hours(9), 60_000);
+    return [given, session.log().length, session.frame().world.now];
+  };
+
+  it.each<Partial<CompiledScriptStep>>([
+    { waitMs: 60_001 },
+    { untilObjective: 'cluster' },
+    { untilFault: 'later' },
+    { patienceMs: 60_001, command: { type: 'pressPowerButton', device: 'ARRAY1' } },
+  ])('holds back a step that is still waiting, and those after it: %j', (first) => {
+    expect(play(first)).toEqual([0, 0, 60_000]);
+  });
+
+  it('runs the steps that are due at exactly that time', () => {
+    expect(play({ waitMs: 60_000 })).toEqual([2, 2, 60_000]);
+  });
+
+  it.each(['16-pairs', '28-the-red-light'])('yields a prefix of the full run of %s', (id) => {
+    const playUntil = (cutoffMs?: number) => {
+      const session = createSession({ level: getBuiltInLevel(id), seed: 3 });
+      runScript(session, session.level.reference, hours(99), cutoffMs);
+      return { log: session.log(), now: session.frame().world.now };
+    };
+    const full = playUntil();
+    const times = new Set(full.log.map(({ at }) => at).filter((at) => at > 0));
+    expect(times.size).toBeGreaterThan(1);
+    for (const now of [...times].map((at) => at - 1))
+      expect(playUntil(now)).toEqual({ now, log: full.log.filter(({ at }) => at <= now) });
   });
 });
 
