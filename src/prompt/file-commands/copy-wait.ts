@@ -12,6 +12,7 @@ export function withCopyWait(
   before: World,
   response: ProgramResponse,
   describeInterruption: (missing: number) => readonly PromptOutputItem[],
+  exitCode = 1,
 ): ProgramResponse {
   const { commands = [], outcome } = response;
   const takesTime = (command: Command) => {
@@ -44,7 +45,7 @@ export function withCopyWait(
         0,
       );
       if (missing === 0 || results.some(({ ok }) => !ok)) return result;
-      return { ...result, output: describeInterruption(missing), exitCode: 1 };
+      return { ...result, output: describeInterruption(missing), exitCode };
     },
   };
 }

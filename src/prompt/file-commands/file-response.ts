@@ -27,9 +27,19 @@ interface FileOperation {
 }
 
 /** Submits a file operation. It fails if it is rejected, affects no file or meets a locked file. */
-export function fileResponse({ selections, commands, files, output }: FileOperation): ProgramResponse {
+export function fileResponse(operation: FileOperation): ProgramResponse {
+  const { selections } = operation;
+  return selections.every(({ names }) => names.length === 0)
+    ? outputResponse(selections.flatMap(describeOmissions), 1)
+    : submitFileOperation(operation, 1);
+}
+
+/** Like `fileResponse`, for a program with its own failure code that can succeed without affecting a file. */
+export function submitFileOperation(
+  { selections, commands, files, output }: FileOperation,
+  failureCode: number,
+): ProgramResponse {
   const omissions = selections.flatMap(describeOmissions);
-  if (selections.every(({ names }) => names.length === 0)) return outputResponse(omissions, 1);
   return {
     commands,
     outcome: (results) => {
@@ -37,9 +47,9 @@ export function fileResponse({ selections, commands, files, output }: FileOperat
       if (rejected !== undefined)
         return {
           output: [{ kind: 'reason', reason: rejected.reason, params: rejected.params }],
-          exitCode: 1,
+          exitCode: failureCode,
         };
-      const exitCode = selections.some(({ locked }) => locked.length > 0) ? 1 : 0;
+      const exitCode = selections.some(({ locked }) => locked.length > 0) ? failureCode : 0;
       return { output: [...output, ...omissions], exitCode, files };
     },
   };

@@ -67,7 +67,16 @@ export function selectFiles(
   const folder = openFolder(context, `${parentOf(pattern)}\\`);
   const files = findFiles(context, pattern);
   if (typeof files === 'string') return files;
-  if (typeof folder === 'string') return folder;
+  return typeof folder === 'string' ? folder : toSelection(context, folder, files, isCopy);
+}
+
+/** Groups some of a folder's files. */
+export function toSelection(
+  context: ProgramContext,
+  folder: Folder,
+  files: readonly SimulatedFile[],
+  isCopy: boolean,
+): FileSelection {
   const isLocked = ({ origin, name }: SimulatedFile) =>
     origin === undefined
       ? isLockedClusterDatabase(context.world, folder, name)

@@ -21,7 +21,7 @@ function openNearestFolder(context: ProgramContext, path: string): Folder | File
 }
 
 /** Returns the entry for a new folder, or an error message. Any missing parent folders are implied. */
-function createFolder(
+export function createFolder(
   context: ProgramContext,
   typed: string,
 ): UserFile | { readonly error: PromptOutputItem } {

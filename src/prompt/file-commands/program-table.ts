@@ -2,10 +2,11 @@ import type { ProgramEntry } from '../prompt-types.ts';
 import { deleteProgram } from './delete.ts';
 import { makeDirectory } from './make-directory.ts';
 import { createTransferProgram } from './transfer.ts';
+import { xcopy } from './xcopy.ts';
 
 const common = { stderrFromExitCode: 1, takesPaths: 'files' } as const;
 
-/** The built-in commands that change files and folders, keyed by name. */
+/** The commands that change files and folders, keyed by name. */
 export const filePrograms: Readonly<Record<string, ProgramEntry>> = {
   copy: { ...common, run: createTransferProgram('copy'), summary: 'prompt-database:summary.copy' },
   del: { ...common, run: deleteProgram, summary: 'prompt-database:summary.del', aliases: ['erase'] },
@@ -23,4 +24,5 @@ export const filePrograms: Readonly<Record<string, ProgramEntry>> = {
     summary: 'prompt-database:summary.ren',
     aliases: ['rename'],
   },
+  xcopy: { ...common, run: xcopy, summary: 'prompt-system:summary.xcopy' },
 };

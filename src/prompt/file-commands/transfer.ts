@@ -25,7 +25,7 @@ import { type FileSelection, selectFiles } from './file-selection.ts';
 type Verb = 'move' | 'copy' | 'ren';
 
 /** The folder that receives files. `mask` gives them new names and can contain wildcards, as in `*.old`. */
-interface Destination {
+export interface Destination {
   readonly folder: Folder;
   readonly mask: string;
 }
@@ -86,7 +86,7 @@ function toCommands(
 }
 
 /** Lists the new names that files in the destination already have. */
-function listTakenNames(names: readonly string[], { folder, mask }: Destination): readonly string[] {
+export function listTakenNames(names: readonly string[], { folder, mask }: Destination): readonly string[] {
   const taken = new Set(folder.listFiles().map(({ name }) => name.toLowerCase()));
   return names.map((name) => applyMask(name, mask)).filter((name) => taken.has(name.toLowerCase()));
 }
@@ -143,6 +143,19 @@ function transferPlainFiles(
   return { files: context.at.files };
 }
 
+/** Returns the engine commands and the user's files for a transfer between two folders, or the first error. */
+export function planTransfer(
+  call: ProgramCall,
+  selection: FileSelection,
+  target: Destination,
+  verb: Verb,
+  overwrite: boolean,
+): { readonly commands: readonly Command[]; readonly files: ShellState['files'] } | PromptOutputItem {
+  if (/[\\:]/.test(target.mask)) return messageLine('error.e161');
+  const texts = findProblem(selection, target) ?? transferPlainFiles(call, selection, target, verb);
+  return 'kind' in texts ? texts : { ...texts, commands: toCommands(selection, target, verb, overwrite) };
+}
+
 const describeTotal = (verb: Verb, files: number): PromptOutputItem =>
   databaseLine(verb === 'move' ? 'file.moved' : 'file.copied', { files: String(files).padStart(9) });
 
@@ -166,9 +179,8 @@ function transfer(
   const target =
     verb === 'ren' ? { folder: selection.folder, mask: typedTarget } : openDestination(call, typedTarget);
   if (typeof target === 'string') return failure(fileErrorLine(target));
-  if (/[\\:]/.test(target.mask)) return failure(messageLine('error.e161'));
-  const texts = findProblem(selection, target) ?? transferPlainFiles(call, selection, target, verb);
-  if ('kind' in texts) return failure(texts);
+  const plan = planTransfer(call, selection, target, verb, overwrite);
+  if ('kind' in plan) return failure(plan);
   const hives = selection.plainFiles.filter(({ name }) =>
     isClusterDatabase(target.folder, applyMask(name, target.mask)),
   );
@@ -184,8 +196,7 @@ function transfer(
   }
   const response = fileResponse({
     selections: [selection],
-    commands: toCommands(selection, target, verb, overwrite),
-    files: texts.files,
+    ...plan,
     output: describeResult(selection, verb),
   });
   return withCopyWait(call.world, response, (missing) => [

@@ -8,7 +8,7 @@ export const programNames =
   `arp cd chkdsk chkntfs cls convert copy dcdiag del dir diskpart dnscmd dsadd dsget dsmod
   dsquery dsrm find findstr fltmc fsutil gpresult gpupdate hostname ipconfig iscsicli md more
   mountvol move nbtstat net netsh netstat nltest notepad nslookup ping reg ren route sc setspn shutdown systeminfo
-  tasklist tracert type w32tm whoami wusa`.split(/\s+/);
+  tasklist tracert type w32tm whoami wusa xcopy`.split(/\s+/);
 
 const aliases = new Map(
   Object.entries({

@@ -21,6 +21,10 @@ test.each([
   ['(Get-ClusterGroup FS1).FailoverPeriod=2;(Get-ClusterGroup FS1).FailoverPeriod', '2'],
   ['(Get-Cluster).quarantineduration = "60"; (Get-Cluster).QuarantineDuration', '60'],
   ["Get-ClusterQuorum | findstr /c:'Share Witness' | find /c 'CLUSTER'", '1'],
+  [
+    'md C:\\In\\Sub; 7 > C:\\In\\Sub\\n.txt; xcopy.exe C:\\In C:\\Out /s /i /q; $LASTEXITCODE; cat C:\\Out\\Sub\\n.txt',
+    '1 File(s) copied\n0\n7',
+  ],
   ['(Get-ClusterNode).Name > nodes.txt; hostname > $null; cat nodes.txt', 'A\nB'],
   ['if ($false) { Stop-ClusterNode B } <#\nStop-ClusterNode B\n#> (Get-ClusterNode B).State', 'Up'],
   ['Get-ClusterNode | where State -eq Down | Stop-ClusterNode; (Get-ClusterNode A).State', 'Up'],
