@@ -126,7 +126,7 @@ causes:
     kind: processFailure
     components: [Exchange Information Store Instance - (EVS1)]
     fault: first
-    clues: [{ kind: event, id: 1012 }]
+    clues: [{ kind: event, id: 1005 }]
   - id: store-ends
     for: store-ends
     role: root
@@ -149,7 +149,7 @@ causes:
     kind: processFailure
     components: [EVS1 System Attendant]
     fault: first
-    clues: [{ kind: event, id: 1012 }]
+    clues: [{ kind: event, id: 1005 }]
   - id: monitor-ends
     for: monitor-ends
     role: root

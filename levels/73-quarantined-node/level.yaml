@@ -84,11 +84,11 @@ twists:
             flapping: { bad: 2m, good: 3m }
       - id: power
         past:
-          - { wait: 2m, do: { type: disconnectCable, port: NODE2/psu1 } }
+          - { wait: 80m, do: { type: disconnectCable, port: NODE2/psu1 } }
           - { do: { type: connectCable, cableKind: power, from: PDU-B/out1, to: NODE2/psu1 } }
           - { do: { type: disconnectCable, port: NODE2/psu2 } }
           - { do: { type: connectCable, cableKind: power, from: PDU-B/out2, to: NODE2/psu2 } }
-          - { wait: 80m, do: { type: injectFault, fault: switch, target: { kind: device, device: PDU-B } } }
+          - { wait: 2m, do: { type: injectFault, fault: switch, target: { kind: device, device: PDU-B } } }
           - { wait: 1m, do: { type: healFault, fault: switch, target: { kind: device, device: PDU-B } } }
           - { wait: 10s, do: { type: pressPowerButton, device: NODE2 } }
           - { wait: 8m, do: { type: injectFault, fault: switch, target: { kind: device, device: PDU-B } } }
@@ -190,7 +190,7 @@ causes:
     required: true
     clues:
       - { kind: command, computer: NODE1, line: "Test-NetConnection 10.1.0.22 -InformationLevel Quiet", shows: "False" }
-      - { kind: event, id: 4202, computer: NODE2 }
+      - { kind: event, id: 27, computer: NODE2 }
       - { kind: linkLight, name: NODE2/nic1 }
   - id: private-cable
     for: adapter
@@ -211,6 +211,7 @@ causes:
     fixed: [{ kind: powerCords, devices: [NODE2], sources: [PDU-A, UPS-A] }]
     required: true
     clues:
+      - { kind: event, id: 41, computer: NODE2 }
       - { kind: event, id: 6008, computer: NODE2 }
       - { kind: sharedFeed, name: NODE2 }
   - id: threshold

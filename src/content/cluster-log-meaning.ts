@@ -21,6 +21,8 @@ const factIds = {
   'node.cannotReachMembers': 'V-29',
   'node.joined.here': 'N-15',
   'node.joined.elsewhere': 'N-15',
+  'node.connectionFailed': 'WS-3',
+  'node.tooFewVotes': 'WS-35',
   'node.quarantined': 'WS-49',
   'node.removed': 'W-6',
   'node.evicted': 'N-28',

@@ -55,5 +55,10 @@ export {
   type ReferencedEvent,
   type WindowsEventFactId,
 } from './windows-event-reference.ts';
-export { describeWindowsEvent, type WindowsEventText } from './windows-event-text.ts';
+export {
+  describeWindowsEvent,
+  formatWindowsEventLevel,
+  formatWindowsEventMessage,
+  type WindowsEventText,
+} from './windows-event-text.ts';
 export { nameIncident } from './year-text.ts';

@@ -1,3 +1,4 @@
+import type { WindowsEventLevel } from '#domain/selectors';
 import type { Resources, Translate } from '#i18n';
 import { formatPortLabel } from './port-label.ts';
 import { localizeEnumValue } from './values.ts';
@@ -42,7 +43,7 @@ const translatedEventIds = {
   428: 1,
   1006: 1,
   1010: 1,
-  1012: 1,
+  1005: 1,
   1016: 1,
   1019: 1,
   1021: 1,
@@ -149,6 +150,7 @@ const translatedEventIds = {
   3121: 1,
   3122: 1,
   3123: 1,
+  3124: 1,
   3130: 1,
   3131: 1,
   3132: 1,
@@ -167,6 +169,19 @@ const translatedEventIds = {
   619: 1,
 } satisfies Record<EventId, 1>;
 
+/** The events that only current servers log. They have only a message, because Server Core has no Event Viewer. */
+const currentEventIds = {
+  41: 1,
+  1573: 1,
+  1652: 1,
+  1658: 1,
+  1659: 1,
+  1676: 1,
+  1677: 1,
+  4870: 1,
+  5398: 1,
+} satisfies Record<keyof Resources['windows-events']['current'] & string, 1>;
+
 /** The localized text that Event Viewer shows for an event. */
 export interface WindowsEventText {
   readonly title: string;
@@ -178,6 +193,8 @@ export interface WindowsEventText {
 /** The fields that select an event's text. `source` and `type` distinguish events that share an ID. */
 export interface WindowsEventSelector {
   readonly eventId: number;
+  /** Supplies the text of an event that has only been renumbered. */
+  readonly formerId?: number;
   readonly source?: string;
   readonly type?: string;
 }
@@ -227,19 +244,28 @@ function localizeParam(key: string, value: string | number | boolean, translate:
   return typeof value === 'boolean' ? String(value) : value;
 }
 
-/** Localizes a Windows event using its params. Returns null if the event ID has no text. */
-export function describeWindowsEvent(
-  event: WindowsEventSelector & {
-    readonly params: Readonly<Record<string, string | number | boolean>>;
-    readonly status?: number;
-  },
-  translate: Translate,
-): WindowsEventText | null {
-  if (!Object.hasOwn(translatedEventIds, event.eventId)) return null;
-  const params = Object.fromEntries(
-    Object.entries(event.params).map(([key, value]) => [key, localizeParam(key, value, translate)]),
+interface LoggedEvent extends WindowsEventSelector {
+  readonly params: Readonly<Record<string, string | number | boolean>>;
+  readonly status?: number;
+}
+
+const localizeParams = ({ params }: LoggedEvent, translate: Translate) =>
+  Object.fromEntries(
+    Object.entries(params).map(([key, value]) => [key, localizeParam(key, value, translate)]),
   );
-  const keyPrefix = getKeyPrefix(event, params.to);
+
+/** Returns the message of an event of either generation, or undefined if the event ID has no text. */
+export const formatWindowsEventMessage = (event: LoggedEvent, translate: Translate): string | undefined =>
+  Object.hasOwn(currentEventIds, event.eventId)
+    ? translate(`windows-events:current.${event.eventId}`, localizeParams(event, translate))
+    : describeWindowsEvent(event, translate)?.description;
+
+/** Localizes a Windows event using its params. Returns null if the event ID has no text. */
+export function describeWindowsEvent(event: LoggedEvent, translate: Translate): WindowsEventText | null {
+  const eventId = [event.eventId, event.formerId ?? 0].find((id) => Object.hasOwn(translatedEventIds, id));
+  if (eventId === undefined) return null;
+  const params = localizeParams(event, translate);
+  const keyPrefix = getKeyPrefix({ ...event, eventId }, params.to);
   const text = (part: keyof WindowsEventText) => translate(`windows-events:${keyPrefix}.${part}`, params);
   const { status } = event;
   const message = text('description');
@@ -258,3 +284,7 @@ function getKeyPrefix(event: WindowsEventSelector, newState: unknown): string {
   );
   return variant === undefined ? `event.${event.eventId}` : `variant.${variant.text}`;
 }
+
+/** Localizes an event's level. Event Viewer in Windows Server 2003 has no name for critical events. */
+export const formatWindowsEventLevel = (level: WindowsEventLevel, translate: Translate): string =>
+  translate(level === 'critical' ? 'windows-events:critical' : `consoles-windows:viewer.level.${level}`, {});

@@ -1,7 +1,7 @@
 import {
   describeReason,
-  describeWindowsEvent,
   formatClusterLogEntry,
+  formatWindowsEventMessage,
   localizeBuiltInGroupParams,
 } from '#content';
 import type { Translate } from '#i18n';
@@ -14,7 +14,7 @@ export function createFormatter(startsAtMs: number, translate: Translate): Piped
     text: (key, params) => translate(toTranslationKey(key), localizeBuiltInGroupParams(params, translate)),
     reason: (reason, params) => describeReason({ reason, params }, translate),
     logLine: (line, year) => formatClusterLogEntry(line, startsAtMs, translate, year),
-    eventMessage: (event) => describeWindowsEvent(event, translate)?.description,
+    eventMessage: (event) => formatWindowsEventMessage(event, translate),
   };
 }
 

@@ -584,6 +584,7 @@ export type {
   ClusterLogLevel,
   ClusterLogMessageKey,
 } from './records/cluster-log-catalog.ts';
+export { getEventProviderName } from './records/failover-events.ts';
 export { failureStatus } from './records/failure-status.ts';
 export { findPinnedEvent, findPinnedLogLine } from './records/pinned-entries.ts';
 export { type Process, type ProcessCategory, runningProcesses } from './records/processes.ts';
@@ -602,7 +603,7 @@ export {
 export { readStoreMemoryCounters, type StoreMemoryCounters } from './records/store-memory.ts';
 export { type ComputerLoad, computerLoad, listNicLoads, type NicLoad } from './records/system-load.ts';
 export { missingRightsStatus, type WindowsEventSourceAndId } from './records/windows-event-catalog.ts';
-export type { WindowsEventLevel } from './records/windows-event-definition.ts';
+export { hasEventId, type WindowsEventLevel, windowsLogNames } from './records/windows-event-definition.ts';
 export { listWindowsEvents, type WindowsEvent } from './records/windows-events.ts';
 
 // Faults, incidents, objectives and downtime

@@ -16,6 +16,7 @@ export type PromptMessageKey =
   | `prompt-network:${NetworkMessageName}`
   | `prompt-system:${SystemMessageName}`
   | `powershell:${LeafPath<PowerShellMessages>}`
+  | `windows-events:validation.${keyof Resources['windows-events']['validation']}`
   | `reasons:resourceFailure.${keyof Resources['reasons']['resourceFailure']}`
   | `consoles-services:${LeafPath<Resources['consoles-services']>}`
   | `values:userRight.${LeafPath<Resources['values']['userRight']>}`;

@@ -1,5 +1,5 @@
 import type { Clue, IncidentCause, LocatedClue, World } from '#domain';
-import { buildClusterLog, listWindowsEvents, rows } from '#domain/selectors';
+import { buildClusterLog, hasEventId, listWindowsEvents, rows } from '#domain/selectors';
 import type { SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
@@ -29,8 +29,8 @@ export function locateClue(world: World, cause: IncidentCause, declared: Clue): 
   const entries = computers.flatMap<Extract<LocatedClue, { at: SimTime }>>((computer) =>
     clue.kind === 'event'
       ? listWindowsEvents(world, computer)
-          .filter(({ eventId }) => eventId === clue.id)
-          .map(({ at, log }) => ({ ...clue, computer, at, log }))
+          .filter((event) => hasEventId(event, clue.id))
+          .map(({ eventId, at, log }) => ({ ...clue, id: eventId, computer, at, log }))
       : buildClusterLog(world, computer)
           .lines.filter(({ type }) => type === clue.entry)
           .map(({ at, component }) => ({ ...clue, computer, at, component })),

@@ -93,7 +93,9 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'PowerAgent 3131',
     'PowerAgent 3132',
     'PowerAgent 3133',
+    'StorageAgent 3124',
     'ServerAgent 3120',
+    'ServerAgent 3124',
   ],
   'name-and-address': [
     'Tcpip 4199',
@@ -129,7 +131,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   quorum: ['ClusSvc 1177'],
   'group-states': ['ClusSvc 1200', 'ClusSvc 1201', 'ClusSvc 1203', 'ClusSvc 1204', 'ClusSvc 1205'],
   'evs-resources': ['MSExchangeCluster 1003'],
-  'evs-checks': ['MSExchangeCluster 1012'],
+  'evs-checks': ['MSExchangeCluster 1005'],
   rescue: [
     'ClusSvc 1016',
     'ClusSvc 1019',

@@ -1,4 +1,4 @@
-import { describeWindowsEvent, localizeBuiltInGroupParams } from '#content';
+import { formatWindowsEventMessage, localizeBuiltInGroupParams } from '#content';
 import { translate } from '#i18n';
 import { type PipedTextFormatter, type PromptTranslator, toTranslationKey } from '#prompt';
 import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
@@ -18,6 +18,6 @@ export function createPipedTextFormatter(startsAtMs: number): PipedTextFormatter
   return {
     ...promptTranslator,
     logLine: (line, year) => formatClusterLogLine(line, startsAtMs, year),
-    eventMessage: (event) => describeWindowsEvent(event, translate)?.description,
+    eventMessage: (event) => formatWindowsEventMessage(event, translate),
   };
 }

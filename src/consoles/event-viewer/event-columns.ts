@@ -1,6 +1,7 @@
 import type { TFunction } from 'i18next';
+import { formatWindowsEventLevel } from '#content';
 import type { WindowsEvent } from '#domain/selectors';
-import { currentLanguage, formatClock } from '#i18n';
+import { currentLanguage, formatClock, translate } from '#i18n';
 import type { ListColumn } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 
@@ -18,7 +19,7 @@ export function buildEventColumns(
     {
       id: 'type',
       label: t('viewer.column.type'),
-      text: (event) => t(`viewer.level.${event.level}`),
+      text: (event) => formatWindowsEventLevel(event.level, translate),
       width: 112,
     },
     {

@@ -1,8 +1,8 @@
 import { type ReactNode, use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findWindowsEventFactId } from '#content';
+import { findWindowsEventFactId, formatWindowsEventLevel } from '#content';
 import type { WindowsEvent } from '#domain/selectors';
-import { currentLanguage, formatClock } from '#i18n';
+import { currentLanguage, formatClock, translate } from '#i18n';
 import type { Session } from '#session';
 import { Button, Dialog, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
@@ -103,7 +103,7 @@ function EventProperties({ event, node, domain, startsAtMs }: EventDetailsDialog
     [t('viewer.column.source'), event.source],
     [t('viewer.column.time'), formatClock(startsAtMs + event.at)],
     [t('viewer.column.category'), formatEventCategory(t, event)],
-    [t('viewer.column.type'), t(`viewer.level.${event.level}`)],
+    [t('viewer.column.type'), formatWindowsEventLevel(event.level, translate)],
     [t('viewer.column.event'), String(event.eventId)],
     [t('viewer.column.user'), formatEventUser(t, event, domain)],
     [t('viewer.column.computer'), node],

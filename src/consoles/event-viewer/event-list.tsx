@@ -17,6 +17,7 @@ export interface EventListProps {
 }
 
 const iconsByLevel = {
+  critical: 'event-error',
   information: 'event-info',
   warning: 'event-warning',
   error: 'event-error',

@@ -1,9 +1,15 @@
-import { describeWindowsEvent, formatClusterLogEntry, toCalendarDate } from '#content';
+import {
+  formatClusterLogEntry,
+  formatWindowsEventLevel,
+  formatWindowsEventMessage,
+  toCalendarDate,
+} from '#content';
 import type { World } from '#domain';
 import {
   buildClusterLog,
   deviceOperatingStatus,
   findNodeByName,
+  hasEventId,
   listWindowsEvents,
   type WindowsEvent,
   withLocalTimestamps,
@@ -114,7 +120,7 @@ function renderEvents({ node, log, ids, last }: ExhibitOf<'events'>, context: Re
   const all = withLocalTimestamps(world, node, listWindowsEvents(world, node)).filter(
     (event) => event.log === log,
   );
-  const matching = all.filter(({ eventId }) => ids?.includes(eventId) ?? true);
+  const matching = all.filter((event) => ids?.some((id) => hasEventId(event, id)) ?? true);
   if (matching.length > 0)
     return ok(joinBlocks(matching.slice(-last).map((event) => formatEvent(event, node, context))));
   const logged = [...new Set(all.map(({ eventId }) => eventId))].join(', ') || 'none';
@@ -132,7 +138,7 @@ function formatEvent(
   const viewerText = (key: string, params = {}) => translate(`consoles-windows:viewer.${key}`, params);
   const time = toCalendarDate(world.startsAtMs + event.at);
   const fields = Object.entries({
-    type: viewerText(`level.${event.level}`),
+    type: formatWindowsEventLevel(event.level, translate),
     source: event.source,
     event: event.eventId,
     date: new Intl.DateTimeFormat(language, { dateStyle: 'short', timeZone: 'UTC' }).format(time),
@@ -140,7 +146,7 @@ function formatEvent(
     computer: node,
   });
   const description =
-    describeWindowsEvent(event, translate)?.description ??
+    formatWindowsEventMessage(event, translate) ??
     viewerText('details.generic', { id: event.eventId, source: event.source });
   return [
     ...fields.map(([column, value]) => `${`${viewerText(`column.${column}`)}:`.padEnd(10)} ${value}`),

@@ -103,7 +103,27 @@ export function listOperationalMemberIds(world: World): readonly NodeId[] {
   return listAgreedMemberIds(world).filter((node) => isNodeOperational(world, node));
 }
 
-/** Returns the node and all candidates that it can reach, directly or indirectly. */
+/**
+ * Splits nodes into sets in which every node reaches every other, largest first. A tie favors the earlier nodes
+ * [SIM].
+ */
+function splitIntoConnectedSets(world: World, nodes: readonly NodeId[]): readonly (readonly NodeId[])[] {
+  let largest: readonly NodeId[] = [];
+  for (const seed of nodes) {
+    const set = [seed];
+    for (const node of nodes)
+      if (node !== seed && set.every((other) => canExchangeHeartbeats(world, node, other))) set.push(node);
+    if (set.length === nodes.length) return [nodes];
+    if (set.length > largest.length) largest = set;
+  }
+  const rest = nodes.filter((node) => !largest.includes(node));
+  return largest.length === 0 ? [] : [largest, ...splitIntoConnectedSets(world, rest)];
+}
+
+/**
+ * Returns the node and the candidates that can share a membership with it. In Windows Server 2003, an indirect
+ * connection is enough. In a current cluster, every member must reach every other (WS-3).
+ */
 export function listNodeIdsInSamePartition(
   world: World,
   node: NodeId,
@@ -116,7 +136,10 @@ export function listNodeIdsInSamePartition(
     );
     part.push(...reachable);
   }
-  return part;
+  if (part.length < 3 || world.cluster?.dynamicQuorum === undefined) return part;
+  const ordered = part.toSorted((a, b) => candidates.indexOf(a) - candidates.indexOf(b));
+  const set = splitIntoConnectedSets(world, ordered).find((one) => one.includes(node));
+  return part.filter((other) => set?.includes(other));
 }
 
 /** Groups the nodes into partitions that cannot communicate with each other. */

@@ -1,8 +1,11 @@
 import type { EvsId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { runningJobs } from '../windows/computers.ts';
 import { countAffectedEvsUsers } from './availability.ts';
+import { serverLoadParameters } from './load-model.ts';
 import { mailServiceState } from './mail-state.ts';
+import type { ExchangeVirtualServer } from './world.ts';
 
 /** The total and connected user counts of an EVS. */
 export interface EvsUserCounts {
@@ -25,4 +28,22 @@ export function listEvsUserCountsOnNode(world: World, node: NodeId): readonly Ev
       users,
       connected: mailServiceState(world, id) === 'up' ? users - countAffectedEvsUsers(world, id) : 0,
     }));
+}
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+
+/**
+ * Whether connected users and running jobs saturate the processors of the node that hosts an EVS [SIM]. A node
+ * within the connection limit never counts as saturated (L-10, L-11).
+ */
+export function isHostSaturated(world: World, evs: ExchangeVirtualServer): boolean {
+  const { connectionLimit, cpuAtLimit, cpuIdle, cpuJob, cpuSaturated } = serverLoadParameters;
+  if (sum(rows(world, 'evs').map(({ users }) => users)) <= connectionLimit) return false;
+  const node = world.entities.node[world.entities.group[evs.group]?.owner ?? 'node:'];
+  if (node === undefined) return false;
+  const users = sum(listEvsUserCountsOnNode(world, node.id).map(({ connected }) => connected));
+  const jobs = runningJobs(world, node).map(({ jobKind }) => cpuJob[jobKind]);
+  const cpu =
+    (sum(Object.values(cpuAtLimit)) * users) / connectionLimit + sum([...Object.values(cpuIdle), ...jobs]);
+  return users > connectionLimit && cpu >= cpuSaturated;
 }

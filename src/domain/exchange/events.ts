@@ -9,7 +9,7 @@ export interface ExchangeEvents {
   'exchange.onlineFailed': { resource: string; node: string };
   /** An Exchange service terminated unexpectedly: V-51 (7031). */
   'exchange.serviceDied': { resource: string; node: string };
-  /** An Exchange resource failed its IsAlive check: V-74 (1012). */
+  /** An Exchange resource failed its IsAlive check: V-74 (1005). */
   'exchange.checkFailed': { resource: string; node: string };
   /** The System Attendant could not start because no domain controller responds: V-85 (2114). */
   'exchange.noDirectory': { resource: string; node: string };

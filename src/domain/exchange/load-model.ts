@@ -1,13 +1,15 @@
 /**
  * Parameters for simulated server load [SIM]. The only documented figure is 40% CPU at 1,900 connections
  * (L-10, L-11). The other values are chosen to reproduce it. CPU is in percent of all processors, and memory
- * is in KB. Load is only displayed and does not affect server behavior.
+ * is in KB. Load makes users complain, but never causes downtime.
  */
 export const serverLoadParameters = {
   /** The connection count at which `cpuAtLimit` applies (L-10). CPU use grows linearly with connections. */
   connectionLimit: 1_900,
   /** CPU use per process at the connection limit. With `cpuIdle`, it totals the documented 40% (L-11). */
   cpuAtLimit: { store: 28, web: 4, attendant: 2, system: 4 },
+  /** The CPU use from which users find a server slow. */
+  cpuSaturated: 95,
   /** The CPU use of an idle Windows installation. */
   cpuIdle: { system: 1, services: 1 },
   /** The Resource Monitor's CPU use for each resource in a pending state. */

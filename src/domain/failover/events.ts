@@ -13,6 +13,10 @@ export interface FailoverEvents {
   'quorum.regained': { cluster: string };
   /** The node cannot form the cluster with its copy of the configuration: WS-41 (1561). */
   'node.outdated': { node: string };
+  /** The node cannot join, because it has no connection to `nodes`, which are running: WS-3 (1652). */
+  'node.connectionFailed': { node: string; nodes: string };
+  /** The node and those that it can reach cannot form the cluster: WS-35 (5398, 1573). */
+  'node.tooFewVotes': { node: string; present: number; needed: number; lacksWitness: boolean };
   /** `on` is the member that logs the event: WS-49 (1672). */
   'node.quarantined': { node: string; on: string; minutes: number };
   'node.quarantineEnded': { node: string };

@@ -14,6 +14,7 @@ import type { World } from '../core/world.ts';
 import { listClusterNodes } from '../windows/computers.ts';
 import { drainMachineSpec, finishDrains } from './drain-actions.ts';
 import { formClusterIfPossible } from './form-cluster.ts';
+import { reportJoinFailure } from './join-failures.ts';
 import { quarantineMachineSpec } from './quarantine-actions.ts';
 import { canJoinCluster, failoverServiceMachineSpec, isMembershipSettled } from './service-actions.ts';
 import type { FailoverServiceEvent } from './service-machine.ts';
@@ -63,6 +64,7 @@ export function reviewQuorum(tx: Tx): void {
   finishDrains(tx);
   if (isRunning) keepWitnessHosted(tx);
   else formClusterIfPossible(tx); // WS-81
+  for (const { id } of listClusterNodes(tx.world)) reportJoinFailure(tx, id);
 }
 
 /** Whether a started node has been reviewed, and must keep waiting for quorum or for its quarantine to end. */

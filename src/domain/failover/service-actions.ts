@@ -1,4 +1,8 @@
-import { hasUnreachableMembers } from '../cluster/connectivity.ts';
+import {
+  canExchangeHeartbeats,
+  hasUnreachableMembers,
+  listAgreedMemberIds,
+} from '../cluster/connectivity.ts';
 import { hasActiveResources } from '../cluster/groups/failover.ts';
 import {
   clusterServiceMachineSpec,
@@ -14,14 +18,19 @@ import type { NodeId } from '../core/ids.ts';
 import type { MachineSpec } from '../core/machine-spec.ts';
 import type { World } from '../core/world.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
+import { JOIN_TIMEOUT_MS, reportJoinFailure } from './join-failures.ts';
 import { type FailoverServiceFacts, failoverServiceMachine } from './service-machine.ts';
 
 /** Whether the members agree on who they are. Until then, the votes do not change and no node is admitted. */
 export const isMembershipSettled = (world: World): boolean =>
   chartStatePath(world, 'membership') === 'stable' && !hasUnreachableMembers(world);
 
+/** A node must be able to communicate with every member, and not only with its sponsor (WS-3). */
 export const canJoinCluster = (world: World, node: NodeId): boolean =>
-  isMembershipSettled(world) && canFindSponsor(world, node) && !isJoinBarred(world, node);
+  isMembershipSettled(world) &&
+  canFindSponsor(world, node) &&
+  listAgreedMemberIds(world).every((other) => other === node || canExchangeHeartbeats(world, node, other)) &&
+  !isJoinBarred(world, node);
 
 function facts(world: World, chartId: string): FailoverServiceFacts {
   const { id, clusterMember, serviceAutomatic, paused } = assertDefined(
@@ -40,6 +49,7 @@ export const failoverServiceMachineSpec: MachineSpec = {
   ...clusterServiceMachineSpec,
   machine: failoverServiceMachine,
   facts,
+  delays: { ...clusterServiceMachineSpec.delays, joinTimeoutMs: () => JOIN_TIMEOUT_MS },
   effects: {
     ...memberEffects,
     // Failback is a parameter of the command that resumes the node (WS-55).
@@ -48,6 +58,7 @@ export const failoverServiceMachineSpec: MachineSpec = {
       startHostedGroups(tx, nodeIdFromChartId(chartId));
     },
     clearStartSwitches: (tx, chartId) => clearStartSwitches(tx, nodeIdFromChartId(chartId)),
+    reportJoinFailure: (tx, chartId) => reportJoinFailure(tx, nodeIdFromChartId(chartId)),
     reportOutdated(tx, chartId) {
       const { id, name } = tx.get('node', nodeIdFromChartId(chartId));
       tx.emit('node.outdated', id, { node: name }, 'error');

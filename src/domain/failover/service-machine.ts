@@ -68,6 +68,7 @@ export const failoverServiceMachine = setup({
     join() {},
     resume() {},
     reportOutdated() {},
+    reportJoinFailure() {},
     clearStartSwitches() {},
     watchdogExpired() {},
     moveGroupsAway() {},
@@ -85,7 +86,14 @@ export const failoverServiceMachine = setup({
     groupsGone: ({ event }) => event.facts.groupsGone,
     orderly: ({ event }) => event.type === 'COMPUTER_STOPPED' && event.orderly === true,
   },
-  delays: { serviceStartMs: 0, joinMs: 0, serviceStopMs: 0, serviceRestartMs: 0, serviceHangMs: 0 },
+  delays: {
+    serviceStartMs: 0,
+    joinMs: 0,
+    joinTimeoutMs: 0,
+    serviceStopMs: 0,
+    serviceRestartMs: 0,
+    serviceHangMs: 0,
+  },
 }).createMachine({
   id: 'failoverService',
   context: {},
@@ -101,6 +109,7 @@ export const failoverServiceMachine = setup({
     },
     starting: { after: { serviceStartMs: 'waitingForQuorum' }, on: stopsImmediately },
     waitingForQuorum: {
+      after: { joinTimeoutMs: { actions: 'reportJoinFailure' } },
       on: { ...waits, CONFIGURATION_OUTDATED: 'outdated', QUARANTINED: 'quarantined' },
     },
     /** The node can join a cluster, but cannot form one without a node that is up to date (WS-41). */

@@ -122,6 +122,8 @@ const catalog = {
   ],
   'node.joinDenied': [{ ...JOIN, ...err, ...onNode, text: 'node.joinDenied', status: 5 }],
   'node.cannotReachMembers': [{ ...JOIN, ...err, ...onNode, text: 'node.cannotReachMembers', status: 1722 }],
+  'node.connectionFailed': [{ ...JOIN, ...err, ...onNode, text: 'node.connectionFailed' }],
+  'node.tooFewVotes': [{ ...INIT, ...warn, ...onNode, text: 'node.tooFewVotes' }],
   'service.databaseUnusable': [
     { component: 'DM', ...err, ...onNode, text: 'service.databaseUnusable', status: databaseStatus },
   ],

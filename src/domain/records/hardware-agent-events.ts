@@ -17,6 +17,10 @@ const partFailure = [
 export const hardwareAgentEvents = {
   'part.failed': partFailure,
   'part.inputLost': partFailure,
+  'part.inputRestored': [
+    { eventId: 3124, ...storageAgent, level: 'information', when: isShared },
+    { eventId: 3124, ...serverAgent, level: 'information' },
+  ],
   'array.linkLost': [{ eventId: 3120, ...storageAgent, level: 'error' }],
   'mirror.copyStale': [{ eventId: 3111, ...storageAgent, level: 'warning' }],
   'mirror.copyFailed': [{ eventId: 3111, ...storageAgent, level: 'warning' }],

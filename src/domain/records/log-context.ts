@@ -11,6 +11,8 @@ export type LogParams = Readonly<Record<string, string | number | boolean>>;
 export type LogData<T extends DomainEventType> = DomainEventDataByType[T] & {
   /** The display name of the Windows service that a resource's state change started or stopped. */
   readonly service?: string;
+  /** The type of the resource that failed. */
+  readonly resourceType?: string;
   /** The Win32 status of the underlying failure. */
   readonly causeStatus?: number;
 };
@@ -63,6 +65,8 @@ export class LogContext {
     if (event.type === 'resource.created')
       this.resourceTypes.set(event.data.resource, event.data.resourceType);
     if (event.type === 'resource.stateChanged') return { ...data, ...this.trackService(event.data) };
+    if (event.type === 'resource.failed')
+      return { ...data, resourceType: this.resourceTypes.get(event.data.resource) ?? '' };
     if (event.type.startsWith('store.') && 'server' in data)
       return { ...data, node: this.hostOf(String(data.server)) };
     if (data.jobKind === 'checkVolume') return { ...this.trackVolumeCheck(String(data.job), index), ...data };

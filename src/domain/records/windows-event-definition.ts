@@ -1,11 +1,18 @@
 import type { DomainEventType } from '../core/event-types.ts';
 import type { LogData, LogStatus } from './log-context.ts';
 
-/** The name of a log in Event Viewer. */
-export type WindowsLogName = 'System' | 'Application' | 'Security';
+/** The event logs. Only current servers have the last one. */
+export const windowsLogNames = [
+  'System',
+  'Application',
+  'Security',
+  'Microsoft-Windows-FailoverClustering/Operational',
+] as const;
 
-/** The value of the Type column in Event Viewer. */
-export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAudit';
+export type WindowsLogName = (typeof windowsLogNames)[number];
+
+/** The value of the Type column in Event Viewer. Only current servers log critical events. */
+export type WindowsEventLevel = 'critical' | 'information' | 'warning' | 'error' | 'successAudit';
 
 /**
  * The event data field that identifies which computer logs an entry. `members` is a list of computers.
@@ -23,12 +30,21 @@ export type EventLogNodeSelector =
   | 'cluster'
   | 'nlb';
 
-/** Describes a Windows event that is generated from a domain event. */
-export interface WindowsEventDefinition<T extends DomainEventType> {
+/** The fields that classify a Windows event. */
+export interface WindowsEventHeader {
   readonly eventId: number;
+  /** The ID under which an earlier release logged the event. Levels, scenarios and saves can still use it. */
+  readonly formerId?: number;
   readonly source: string;
   readonly log: WindowsLogName;
   readonly level: WindowsEventLevel;
+}
+
+export const hasEventId = ({ eventId, formerId }: WindowsEventHeader, id: number): boolean =>
+  id === eventId || id === formerId;
+
+/** Describes a Windows event that is generated from a domain event. */
+export interface WindowsEventDefinition<T extends DomainEventType> extends WindowsEventHeader {
   readonly loggedOn: EventLogNodeSelector;
   /** If present, the entry is logged only when this returns true for the event data. */
   readonly when?: (data: LogData<T>) => boolean;

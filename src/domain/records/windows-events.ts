@@ -1,19 +1,20 @@
 import { ms, type SimTime } from '#kernel';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { DomainEventType } from '../core/event-types.ts';
-import { getGenerationRules } from '../core/generation.ts';
+import { isAvailableIn } from '../core/generation.ts';
 import { findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import { failoverEvents } from './failover-events.ts';
+import { failoverEvents, toCurrentEvent } from './failover-events.ts';
 import { LogContext, type LogParams, resolveStatus } from './log-context.ts';
 import { generateRoutineEvents, type UptimeSpan } from './routine-events.ts';
 import { type WindowsEventSourceAndId, windowsEventCatalog } from './windows-event-catalog.ts';
 import type {
   EventLogNodeSelector,
   WindowsEventDefinition,
+  WindowsEventHeader,
   WindowsEventLevel,
   WindowsLogName,
 } from './windows-event-definition.ts';
@@ -21,14 +22,10 @@ import type {
 export type { WindowsEventLevel, WindowsEventSourceAndId, WindowsLogName };
 
 /** An entry in Event Viewer. */
-export interface WindowsEvent {
+export interface WindowsEvent extends WindowsEventHeader {
   /** A unique, stable ID built from the domain event ID and the Windows event ID. */
   readonly id: string;
   readonly at: SimTime;
-  readonly log: WindowsLogName;
-  readonly source: string;
-  readonly eventId: number;
-  readonly level: WindowsEventLevel;
   /** The originating domain event type, used to look up the message. */
   readonly type: DomainEventType | 'routine';
   readonly params: LogParams;
@@ -96,21 +93,21 @@ function isLoggedOnNode(
 }
 
 function toWindowsEvent(
-  world: World,
   event: DomainEvent,
   data: LogParams,
   entry: AnyEntry,
   adapters: AdapterNames,
 ): WindowsEvent {
-  const { eventId, log, source, level } = entry;
+  const { eventId, formerId, log, source, level } = entry;
   const connection = adapters.port.get(String(data.port)) ?? adapters.storagePort.get(String(data.port));
   const params = connection === undefined ? data : { ...data, connection };
   return {
-    id: `${event.id}.${eventId}`,
+    id: `${event.id}.${formerId ?? eventId}`,
     at: event.at,
     log,
-    source: source === 'ClusSvc' ? getGenerationRules(world).eventSource : source,
+    source,
     eventId,
+    ...(formerId === undefined ? {} : { formerId }),
     level,
     type: event.type,
     params,
@@ -124,6 +121,7 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
   if (node === undefined) return [];
   const device = world.entities.device[node.device]?.name ?? '';
   const adapters = listAdapterNames(world, node);
+  const isCurrent = isAvailableIn(world, { generation: 'current' });
   const found: WindowsEvent[] = [];
   let running = wasRunningInitially(world, node, device);
   const context = new LogContext(world);
@@ -137,15 +135,16 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
     if (change === true) since = event.at;
     if (change !== null) running = change;
     if (!canLog) continue;
-    for (const entry of (windowsEventCatalog[event.type] ??
-      failoverEvents[event.type] ??
-      []) as readonly AnyEntry[]) {
+    const shared = windowsEventCatalog[event.type] ?? [];
+    const entries = isCurrent ? [...(failoverEvents[event.type] ?? []), ...shared] : shared;
+    for (const entry of entries as readonly AnyEntry[]) {
       const matches = entry.when?.(data as never) ?? true;
       if (matches && isLoggedOnNode(world, data, entry.loggedOn, node, adapters))
-        found.push(toWindowsEvent(world, event, data, entry, adapters));
+        found.push(toWindowsEvent(event, data, entry, adapters));
     }
   }
   if (running) spans.push([since, ms(Number.POSITIVE_INFINITY)]);
   const routine = generateRoutineEvents(world, node, spans);
-  return routine.length === 0 ? found : [...found, ...routine].toSorted((a, b) => a.at - b.at);
+  const all = routine.length === 0 ? found : [...found, ...routine].toSorted((a, b) => a.at - b.at);
+  return isCurrent ? all.flatMap((event) => toCurrentEvent<WindowsEvent>(event) ?? []) : all;
 }

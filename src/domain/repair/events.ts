@@ -17,6 +17,7 @@ export interface RepairEvents {
   'part.predictive': PartEvent;
   /** A working power supply has no input, and another supply keeps the device running. */
   'part.inputLost': PartEvent;
+  'part.inputRestored': PartEvent;
   'part.removed': PartEvent;
   'part.installed': PartEvent;
   'part.tagged': PartEvent;

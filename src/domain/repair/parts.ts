@@ -52,7 +52,8 @@ export function setPartTag(tx: Tx, part: Part, isTagged: boolean): void {
   });
 }
 
-type PartEventType = `part.${'failed' | 'predictive' | 'inputLost' | 'removed' | 'installed' | 'tagged'}`;
+type PartEventType =
+  `part.${'failed' | 'predictive' | 'inputLost' | 'inputRestored' | 'removed' | 'installed' | 'tagged'}`;
 
 export function emitPartEvent(tx: Tx, type: PartEventType, part: Part, severity?: Severity): void {
   const node = rows(tx.world, 'node').find(({ device }) => device === part.device)?.name ?? '';

@@ -16,7 +16,7 @@ function findMonitoredSupply(world: World, { id, device, service, looseCable }: 
 
 /**
  * Reports once each supply that delivers no power, whether it, its cord, a PDU or a feed is the cause
- * (HW-42).
+ * (HW-42), and reports when it delivers power again.
  */
 export function settleSupplies(tx: Tx): void {
   if (!tx.changed('device', 'port', 'cable')) return;
@@ -28,7 +28,11 @@ export function settleSupplies(tx: Tx): void {
     const part = port.isReportedDown || isLive(port) ? undefined : findMonitoredSupply(world, port);
     return part === undefined ? [] : { port, part };
   });
-  for (const port of restored) tx.put('port', port.id, withoutFields(port, 'isReportedDown'));
+  for (const port of restored) {
+    tx.put('port', port.id, withoutFields(port, 'isReportedDown'));
+    const part = findMonitoredSupply(world, port);
+    if (part !== undefined) emitPartEvent(tx, 'part.inputRestored', part, 'debug');
+  }
   for (const { port, part } of lost)
     if (port.broken) reportFailure(tx, part);
     else {

@@ -4,6 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { countDisconnectedUsers, countMisdirectedUsers } from '../exchange/client-problems.ts';
+import { isHostSaturated } from '../exchange/connected-users.ts';
 import { isDiskIoSlow } from '../exchange/disk-stalls.ts';
 import { answersToOwaName } from '../exchange/host-headers.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
@@ -15,7 +16,11 @@ const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualSe
   serverNotFound: (world, evs) => countMisdirectedUsers(world, evs) > 0,
   noWebSite: (world, evs) => (world.clients?.owa ?? 0) > 0 && !answersToOwaName(world, evs),
   repeatedLogon: repeatsFormsLogon,
-  slow: (world, evs) => isSwitchFlooded(world) || isMemoryFragmented(world, evs) || isDiskIoSlow(world, evs),
+  slow: (world, evs) =>
+    isSwitchFlooded(world) ||
+    isMemoryFragmented(world, evs) ||
+    isDiskIoSlow(world, evs) ||
+    isHostSaturated(world, evs),
 };
 
 /** Lists the problems that users notice. While their server is down, they report only the outage. */

@@ -19,7 +19,11 @@ const getFileName = (index: number): string => `Validation-${index + 1}.txt`;
 
 function formatFinding({ code, params }: ValidationFinding, reader: PromptTranslator): PromptOutputText {
   const severity = severityByFinding[code];
-  const line = messageLine(`powershell:finding.${code}`, params);
+  const isAboutFirewall = code === 'portBlocked' || code === 'smbBlocked';
+  const line = messageLine(
+    isAboutFirewall ? `windows-events:validation.${code}` : `powershell:finding.${code}`,
+    params,
+  );
   if (severity === 'information') return line;
   return {
     ...messageLine(`powershell:severity.${severity}`, { text: renderOutput([line], reader).join('') }),

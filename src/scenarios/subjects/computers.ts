@@ -4,6 +4,7 @@ import {
   computerLoad,
   deviceOperatingStatus,
   findNodeByName,
+  hasEventId,
   listWindowsEvents,
   quorumKind,
   rows,
@@ -166,7 +167,7 @@ export const computerExpectations = {
       const listSubjects = ({ params }: WindowsEvent) =>
         Object.values(quorumKind(world) === 'dynamic' ? { ...params, on: null } : params);
       const matches = (entry: WindowsEvent): boolean =>
-        entry.eventId === id &&
+        hasEventId(entry, id) &&
         entry.at >= baseline[since] &&
         (source === undefined || sameName(entry.source, source)) &&
         (log === undefined || entry.log === log) &&

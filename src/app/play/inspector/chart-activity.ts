@@ -28,6 +28,7 @@ const KNOWN_DELAYS: readonly string[] = [
   'arbitrationWaitMs',
   'quorumMountMs',
   'witnessClaimMs',
+  'joinTimeoutMs',
   'quarantineMs',
   'serviceRestartMs',
   'serviceHangMs',

@@ -119,14 +119,18 @@ export function logonFailed(tx: Tx, chartId: string): void {
   clearStartSwitches(tx, nodeIdFromChartId(chartId));
 }
 
+/** Logs a clock skew that prevents a join (F-31), unless the sponsor's clock is the wrong one. */
+export function reportClockSkew(tx: Tx, node: NodeId): void {
+  const row = tx.get('node', node);
+  if (clockSkewPreventsJoin(tx.world, node) && clockOffset(row) !== 0)
+    tx.emit('clock.skewed', node, { ...clockSkewErrorParams(row) }, 'warning');
+}
+
 export function couldNotStart(tx: Tx, chartId: string): void {
   const node = nodeIdFromChartId(chartId);
   const others = listOperationalMemberIds(tx.world).length > 0;
   const data = { node: nameOf(tx.world, node) };
-  const row = tx.get('node', node);
-  // If the sponsor's clock is the wrong one, this node has no skew to report.
-  if (clockSkewPreventsJoin(tx.world, node) && clockOffset(row) !== 0)
-    tx.emit('clock.skewed', node, { ...clockSkewErrorParams(row) }, 'warning'); // F-31
+  reportClockSkew(tx, node);
   const hasSponsor = others && canFindSponsor(tx.world, node);
   if (hasSponsor && isClusterAuthenticationBroken(tx.world)) tx.emit('node.joinDenied', node, data, 'error');
   else if (hasSponsor) tx.emit('node.joinFailed', node, data, 'error');

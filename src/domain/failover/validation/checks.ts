@@ -1,9 +1,11 @@
 import { suitableQuorumDisks } from '../../cluster/analysis/storage.ts';
+import { isSplitByInjectedPartition } from '../../cluster/connectivity.ts';
 import { findWitnessResource, getDynamicQuorum } from '../../cluster/dynamic-quorum/state.ts';
 import { canAccessWitness } from '../../cluster/dynamic-quorum/witness-access.ts';
 import { nodeState } from '../../cluster/states.ts';
-import { sameSubnet } from '../../core/addresses.ts';
+import { networkAddress, sameSubnet } from '../../core/addresses.ts';
 import { getGenerationRules } from '../../core/generation.ts';
+import { type FirewallTraffic, isBlockedByFirewall } from '../../core/network-environment.ts';
 import { resourceState } from '../../core/resource-state.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -72,9 +74,10 @@ function checkCommunication(world: World, node: ComputerNode, other: ComputerNod
     const peers = nicsOf(world, other).filter(
       ({ address }) => address !== '' && sameSubnet(address, nic.address, nic.mask),
     );
-    return peers.length === 0
-      ? []
-      : { nic, works: peers.some((peer) => nicsReachEachOther(world, nic, peer)) };
+    if (peers.length === 0) return [];
+    const subnet = networkAddress(nic.address, nic.mask);
+    const isSplit = isSplitByInjectedPartition(world, node.id, other.id, { subnet });
+    return { nic, works: !isSplit && peers.some((peer) => nicsReachEachOther(world, nic, peer)) };
   });
   const working = paths.filter(({ works }) => works).length;
   return [
@@ -85,10 +88,24 @@ function checkCommunication(world: World, node: ComputerNode, other: ComputerNod
   ];
 }
 
+/** Tests the ports that the nodes need between them (K-18 to K-20). The tests do not rely on ping. */
+function checkFirewall(world: World, node: ComputerNode, other: ComputerNode): Findings {
+  const params = { node: node.name, other: other.name };
+  const blocks = (traffic: FirewallTraffic) =>
+    isBlockedByFirewall(world.surroundings, traffic, node.id, other.id);
+  return [
+    ...reportIf(blocks('heartbeat'), 'portBlocked', { ...params, protocol: 'UDP', port: '3343' }),
+    ...reportIf(blocks('rpc'), 'portBlocked', { ...params, protocol: 'TCP', port: '135' }),
+    ...reportIf(blocks('names'), 'smbBlocked', params),
+  ];
+}
+
 const checkNetworks: Check = (world, nodes) =>
   nodes.flatMap((node, index) => [
     ...nicsOf(world, node).flatMap((nic) => checkAdapter(world, node, nic)),
-    ...nodes.slice(index + 1).flatMap((other) => checkCommunication(world, node, other)),
+    ...nodes
+      .slice(index + 1)
+      .flatMap((other) => [...checkCommunication(world, node, other), ...checkFirewall(world, node, other)]),
   ]);
 
 /** A disk that is in use is listed on each node, but is not tested further (WS-58). */

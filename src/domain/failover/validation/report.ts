@@ -25,6 +25,8 @@ export const severityByFinding = {
   networkBroken: 'warning',
   singleNetwork: 'warning',
   noNetwork: 'error',
+  portBlocked: 'error',
+  smbBlocked: 'warning',
   noDisks: 'warning',
   noStoragePath: 'error',
   diskInUse: 'information',

@@ -1,10 +1,12 @@
 import type { ComputerNode } from '#domain';
 import {
   buildClusterLog,
+  getEventProviderName,
   getGenerationRules,
   listClusterNodes,
   listWindowsEvents,
   type WindowsEvent,
+  windowsLogNames,
   withLocalTimestamps,
 } from '#domain/selectors';
 import { minutes } from '#kernel';
@@ -29,14 +31,14 @@ import { compare } from '../values/operators.ts';
 import { isLike } from '../values/patterns.ts';
 import { createObject, isKind, type PsObject, toList, type Value } from '../values/values.ts';
 
-const LOG_NAMES = ['System', 'Application', 'Security'];
 const levels = {
+  critical: [1, 'Critical'],
   error: [2, 'Error'],
   warning: [3, 'Warning'],
   information: [4, 'Information'],
   successAudit: [0, 'Information'],
 } as const;
-/** The events that only current clusters log (WS-33, WS-41, WS-49, WS-54). */
+/** The events whose messages are in the `powershell` namespace. */
 const currentEventIds = ['1137', '1561', '1564', '1672'] as const;
 /** Scripts find the Cluster service's state changes (event 7036) by their text, so it follows Windows. */
 const serviceStates: Partial<Record<WindowsEvent['type'], 'running' | 'stopped'>> = {
@@ -46,7 +48,7 @@ const serviceStates: Partial<Record<WindowsEvent['type'], 'running' | 'stopped'>
 };
 
 function toEventObject({ world, reader }: CmdletCall, node: ComputerNode, event: WindowsEvent): PsObject {
-  const { eventId, source, log, status } = event;
+  const { eventId, log, status } = event;
   const [Level, LevelDisplayName] = levels[event.level];
   const textKey =
     eventId === 7036 ? serviceStates[event.type] : currentEventIds.find((id) => Number(id) === eventId);
@@ -56,8 +58,7 @@ function toEventObject({ world, reader }: CmdletCall, node: ComputerNode, event:
   const Message = textKey
     ? reader.text(`powershell:event.${textKey}`, params)
     : (reader.eventMessage?.(event) ?? '');
-  const ProviderName =
-    source === getGenerationRules(world).eventSource ? `Microsoft-Windows-${source}` : source;
+  const ProviderName = getEventProviderName(event);
   const shown = { TimeCreated: toDate(world, event.at), Id: eventId, LevelDisplayName, Message };
   return createObject(
     'EventLogRecord',
@@ -80,34 +81,45 @@ const eventFilters: Readonly<Record<string, readonly [property: string, test: Ev
   EndTime: ['TimeCreated', (actual, wanted) => compare(actual, convertTo('datetime', wanted)) <= 0],
 };
 
-function listCriteria({ values: { FilterHashtable, LogName, ProviderName } }: CmdletCall) {
-  const table = convertTo('hashtable', FilterHashtable ?? null);
-  const given = Object.entries({ LogName, ProviderName }).flatMap(([key, value]) =>
-    value === undefined ? [] : [[key, value] as const],
+type Criterion = readonly [key: unknown, wanted: Value];
+
+/** Lists the queries. An event must meet all the criteria of at least one. */
+function listQueries({ values: { FilterHashtable, LogName, ProviderName } }: CmdletCall) {
+  const isPositional = FilterHashtable === undefined && isKind(toList(LogName ?? null)[0] ?? null, 'hash');
+  const given = Object.entries({ LogName: isPositional ? undefined : LogName, ProviderName }).flatMap(
+    ([key, value]): Criterion[] => (value === undefined ? [] : [[key, value]]),
   );
-  return [...(isKind(table, 'hash') ? table.list() : []), ...given].map(([key, wanted]) => {
+  const tables = toList((isPositional ? LogName : FilterHashtable) ?? null).map((one) =>
+    convertTo('hashtable', one),
+  );
+  const queries = tables.map((table) => [...(isKind(table, 'hash') ? table.list() : []), ...given]);
+  return (queries.length > 0 ? queries : [given]).map(compileCriteria);
+}
+
+function compileCriteria(criteria: readonly Criterion[]) {
+  return criteria.map(([key, wanted]) => {
     const [property, test] = findByName(eventFilters, String(key)) ?? [];
     if (property === undefined || test === undefined) throw notSimulated(`-FilterHashtable @{${key}}`);
     const unknown = toList(wanted).find(
-      (name) => property === 'LogName' && !LOG_NAMES.some((log) => matchesName(log, name)),
+      (name) => property === 'LogName' && !windowsLogNames.some((log) => matchesName(log, name)),
     );
     if (unknown !== undefined)
       throw createFatalError('invalidChoice', {
         name: property,
         text: toText(unknown),
-        names: LOG_NAMES.join(', '),
+        names: windowsLogNames.join(', '),
       });
     return (event: PsObject) => toList(wanted).some((one) => test(event.get(property) ?? null, one));
   });
 }
 
 function readEvents(call: CmdletCall, node: ComputerNode): readonly PsObject[] {
-  const criteria = listCriteria(call);
+  const queries = listQueries(call);
   const all = withLocalTimestamps(call.world, node.name, listWindowsEvents(call.world, node.name));
   call.context.runtime.spend(20 * all.length);
   const events = all
     .map((event) => toEventObject(call, node, event))
-    .filter((event) => criteria.every((test) => test(event)));
+    .filter((event) => queries.some((tests) => tests.every((test) => test(event))));
   if (events.length === 0) throw createError('noEvents');
   return (call.args.Oldest ? events : events.toReversed()).slice(
     0,
@@ -148,18 +160,28 @@ export const logCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-WinEvent',
     parameters: [
-      { name: 'LogName', type: 'list', isPositional: true, suggest: () => LOG_NAMES },
+      // The first position also accepts a filter hashtable.
+      { name: 'LogName', type: 'any', isPositional: true, suggest: () => windowsLogNames },
       { name: 'ProviderName', type: 'list' },
       { name: 'FilterHashtable', type: 'any' },
       { name: 'MaxEvents', type: 'number' },
       { name: 'Oldest', type: 'switch' },
       { ...computerParameter, type: 'string' },
     ],
-    omittedParameters: ['FilterXPath', 'FilterXml', 'ListLog', 'ListProvider', 'Path', 'Credential'],
+    omittedParameters: [
+      'FilterXPath',
+      'FilterXml',
+      'ListLog',
+      'ListProvider',
+      'Path',
+      'PSPath',
+      'Credential',
+      'Force',
+    ],
     worksWithoutCluster: true,
     examples: [
       'Get-WinEvent System -MaxEvents 20',
-      "Get-WinEvent -FilterHashtable @{ LogName = 'System'; Level = 2, 3; StartTime = (Get-Date).AddHours(-2) }",
+      "Get-WinEvent -FilterHashtable @{ LogName = 'System'; Level = 1, 2, 3; StartTime = (Get-Date).AddHours(-2) }",
     ],
     read: (call) => readComputers(call, (node) => readEvents(call, node)),
   },
@@ -169,10 +191,10 @@ export const logCmdlets: readonly CmdletSpec[] = [
       { name: 'Node', type: 'list', isPositional: true, suggest: suggestNames('ClusterNode') },
       { name: 'Destination', type: 'string' },
       { name: 'TimeSpan', type: 'number', aliases: ['Span'] },
-      { name: 'UseLocalTime', type: 'switch' },
+      { name: 'UseLocalTime', type: 'switch', aliases: ['lt'] },
       clusterParameter,
     ],
-    omittedParameters: ['SkipClusterState', 'Health'],
+    omittedParameters: ['SkipClusterState', 'scs', 'Health'],
     inputs: ['Cluster'],
     worksWithoutCluster: true,
     examples: ['Get-ClusterLog -Destination C:\\ -TimeSpan 60', 'Get-ClusterLog NODE1 | Select-String ERR'],
