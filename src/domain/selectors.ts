@@ -595,8 +595,8 @@ export {
   type StartType,
 } from './records/service-catalog.ts';
 export {
+  getServiceRefusal,
   listServiceResources,
-  type ServiceReadOnlyReason,
   type ServiceRow,
   serviceRows,
 } from './records/service-rows.ts';

@@ -1,5 +1,5 @@
 import type { Command, CommandResult, World } from '#domain';
-import { listWindowsEvents, type ServiceReadOnlyReason, type ServiceRow } from '#domain/selectors';
+import { getServiceRefusal, listWindowsEvents, type ServiceRow } from '#domain/selectors';
 
 export type ServiceAction = 'start' | 'stop';
 
@@ -8,7 +8,7 @@ export type ServiceActionAvailability =
   | { readonly isOpen: true; readonly command: Command }
   | { readonly isOpen: false; readonly result: CommandResult }
   | { readonly isOpen: false; readonly key: `reason.${'alreadyStarted' | 'notStarted'}` }
-  | { readonly isOpen: false; readonly key: `untouchable.${ServiceReadOnlyReason}` };
+  | { readonly isOpen: false; readonly key: `untouchable.${ReturnType<typeof getServiceRefusal>}` };
 
 /**
  * Checks whether a service can be started or stopped. Only the Cluster service and the virus scanner can, if
@@ -33,7 +33,7 @@ export function checkServiceAction(
   if (action === 'start' && row.status === 'started') return { isOpen: false, key: 'reason.alreadyStarted' };
   if (action === 'stop' && row.status === 'stopped') return { isOpen: false, key: 'reason.notStarted' };
   if (row.id === 'virusScanner') return check({ type: 'controlVirusScanner', node, action });
-  return { isOpen: false, key: `untouchable.${row.untouchable ?? 'notSimulated'}` };
+  return { isOpen: false, key: `untouchable.${getServiceRefusal(row, action)}` };
 }
 
 /**

@@ -22,7 +22,7 @@ import {
 export type ServiceStatus = 'started' | 'starting' | 'stopping' | 'stopped';
 
 /** The reason that a service cannot be started or stopped manually, as a translation key. */
-export type ServiceReadOnlyReason = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
+type ServiceReadOnlyReason = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
 
 export interface ServiceRow {
   readonly id: ServiceId | `application:${string}`;
@@ -40,6 +40,13 @@ export interface ServiceRow {
   readonly settable: ExchangeService | null;
   /** Why the service cannot be started or stopped manually, or null if it can. */
   readonly untouchable: ServiceReadOnlyReason | null;
+}
+
+/** Returns the reason for refusing an action on a service. A clustered service has one for each action. */
+export function getServiceRefusal({ untouchable }: ServiceRow, action: 'start' | 'stop') {
+  return action === 'start' && untouchable === 'clustered'
+    ? 'clusteredStart'
+    : (untouchable ?? 'notSimulated');
 }
 
 type RuleKind = ServiceCategory['kind'];
@@ -155,7 +162,8 @@ function withStartType(
   return {
     ...row,
     startType,
-    untouchable: startType === 'disabled' ? 'disabled' : row.untouchable,
+    // The startup type does not affect a service that is already running.
+    untouchable: startType === 'disabled' && row.status === 'stopped' ? 'disabled' : row.untouchable,
     settable,
   } as const;
 }

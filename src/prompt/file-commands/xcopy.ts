@@ -163,7 +163,7 @@ function copyTree(call: ProgramCall, request: Request): ProgramResponse {
   );
   const describeInterruption = (missing: number) => [
     databaseLine('file.interrupted'),
-    systemLine('xcopy.copied', { files: lines.length - missing }),
+    systemLine('xcopy.copied', { files: String(lines.length - missing) }),
   ];
   return withCopyWait(call.world, response, describeInterruption, exitCodes.interrupted);
 }

@@ -4,6 +4,7 @@ import {
   clusterServiceChartId,
   findNodeByName,
   getGenerationRules,
+  getServiceRefusal,
   listDiagnosticSwitches,
   type ServiceRow,
   sameName,
@@ -173,10 +174,7 @@ function otherService(
   if (action === 'stop' && row.untouchable === 'clustered')
     return stopClusteredService(call, node, row, stopsDependents);
   if (action === 'stop' && row.neededBy.length > 0) return netErrorResponse(1051);
-  return outputResponse(
-    [messageLine(`consoles-services:untouchable.${row.untouchable ?? 'notSimulated'}`)],
-    50,
-  );
+  return outputResponse([messageLine(`consoles-services:untouchable.${getServiceRefusal(row, action)}`)], 50);
 }
 
 /**

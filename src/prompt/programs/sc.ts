@@ -2,6 +2,7 @@ import type { Command, ComputerNode, ServiceStartType, World } from '#domain';
 import {
   findNodeByName,
   getServiceEntry,
+  getServiceRefusal,
   listDiagnosticSwitches,
   normalizePrincipalName,
   type ServiceRow,
@@ -231,7 +232,10 @@ function control(call: ScCall, row: ServiceRow, action: 'start' | 'stop'): Progr
   if (isResourceStop && listRunningDependents(call.world, call.node, row).length > 0)
     return outputResponse(formatError(1051), 1051); // C-13
   if (row.untouchable !== null && !isResourceStop)
-    return outputResponse([messageLine(`consoles-services:untouchable.${row.untouchable}`)], 50);
+    return outputResponse(
+      [messageLine(`consoles-services:untouchable.${getServiceRefusal(row, action)}`)],
+      50,
+    );
   const node = call.node.name;
   const switches = call.args.slice(1).join(' ');
   const clusterCommand: Command =

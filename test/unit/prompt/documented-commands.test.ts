@@ -76,6 +76,7 @@ const sampleArguments: Readonly<Record<string, string>> = {
   tracert: 'EVS1',
   type: LOG,
   wlbs: 'query',
+  xcopy: 'E0000001.log C:\\Old\\',
 };
 
 const EVS_OBJECT = '"CN=EVS1,CN=Computers,DC=corp,DC=example"';
@@ -106,7 +107,7 @@ const databaseSituations: readonly (readonly [RegExp, typeof createSwapPrompt])[
   [/^eseutil \/c/, createRestoredPrompt],
   [/^eseutil \/(ml|r) /, () => createDatabasePrompt('logDriveFull')],
   [/Quarantine/, () => createDatabasePrompt('logMissing')],
-  [/^(eseutil|isinteg|copy|del|md|move|ren) /, createSwapPrompt],
+  [/^(eseutil|isinteg|copy|del|md|move|ren|xcopy) /, createSwapPrompt],
 ];
 
 /** The faults that commands are meant for. */

@@ -22,7 +22,7 @@ import {
 import { getDiagnosisPoints } from '#exam';
 import { minutes, ms, seconds } from '#kernel';
 import { finishCommand, initialShellState, planCommandLine } from '#prompt';
-import { createSession, openSave, type Session, START_REAL_TIME, withoutRealTime } from '#session';
+import { createSession, openSave, runScript, type Session, START_REAL_TIME, withoutRealTime } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { getPagerOptions } from '../../../src/app/game/pager/pager-options.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -137,9 +137,24 @@ describe('a copy', () => {
     expect(countArchivedLogs(session)).toBeGreaterThan(10_000);
   });
 
-  it('makes the prompt wait, and reports how many files were moved before Ctrl+C', () => {
+  it('holds back the next step of a script at a cutoff', () => {
     const session = withFullDrive();
-    const line = `move ${FOLDER}\\E000*.log ${ARCHIVE}`;
+    const script = [moveLogs, { type: 'pauseNode', node: 'NODE2' } as const].map((command) => ({
+      name: '',
+      waitMs: 0,
+      patienceMs: 0,
+      untilObjective: null,
+      command,
+    }));
+    expect(runScript(session, script, Infinity, minutes(1))).toEqual({ given: 1, refused: [] });
+  });
+
+  it.each([
+    ['move', 1, 9],
+    ['xcopy', 2, 0],
+  ])('makes %s wait, and reports how many files arrived before Ctrl+C', (program, exitCode, width) => {
+    const session = withFullDrive();
+    const line = `${program} ${FOLDER}\\E000*.log ${ARCHIVE}`;
     const plan = planCommandLine(worldOf(session), initialShellState('NODE1'), line);
     const results = plan.commands.map((command) => session.submit(command));
     wait(session, minutes(1));
@@ -147,9 +162,9 @@ describe('a copy', () => {
     expect(plan.waitFor?.progress?.(worldOf(session)).percent).toBe(4);
     act(session, plan.waitFor?.cancel ?? expect.fail());
     const { output, place } = finishCommand(plan, results, worldOf(session));
-    expect(place.errorLevel).toBe(1);
+    expect(place.errorLevel).toBe(exitCode);
     expect(output.at(-1)).toMatchObject({
-      params: { files: String(countArchivedLogs(session)).padStart(9) },
+      params: { files: String(countArchivedLogs(session)).padStart(width) },
     });
   });
 

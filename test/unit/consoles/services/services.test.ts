@@ -162,7 +162,7 @@ describe('Start and Stop', () => {
     expect(reason('exchangeStore', 'start')).toEqual({ isOpen: false, key: 'reason.alreadyStarted' });
     expect(reason('exchangeStore', 'start', 'NODE2')).toEqual({
       isOpen: false,
-      key: 'untouchable.clustered',
+      key: 'untouchable.clusteredStart',
     });
     expect(reason('eventLog', 'stop')).toEqual({ isOpen: false, key: 'untouchable.vital' });
     expect(reason('dns', 'stop')).toEqual({ isOpen: false, key: 'untouchable.notSimulated' });
