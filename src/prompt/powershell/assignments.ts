@@ -1,5 +1,5 @@
 import type { Command } from '#domain';
-import { createError } from './messages.ts';
+import { createError, createFatalError } from './messages.ts';
 import { toText } from './values/convert.ts';
 import type { Value } from './values/values.ts';
 
@@ -37,7 +37,7 @@ export const isAssignable = (property: string): boolean => Object.hasOwn(setters
 /** Returns the command that assigns a property of a cluster object. */
 export function toAssignment(objectName: string, property: string, value: Value): Command {
   const setter = isAssignable(property) ? setters[property] : undefined;
-  if (setter === undefined) throw createError('readOnly');
+  if (setter === undefined) throw createFatalError('readOnly');
   const { max = MAX_DWORD, toCommand } = setter;
   const text = toText(value);
   if (!/^(\d+|0x[\da-f]+)$/i.test(text) || Number(text) > max)

@@ -7,7 +7,7 @@ import { hasPrefix } from './values/names.ts';
 import { toList, type Value } from './values/values.ts';
 
 /** A parameter of a cmdlet or function. */
-export interface Parameter extends Pick<ParameterSpec, 'type' | 'aliases' | 'isRest'> {
+export interface Parameter extends Pick<ParameterSpec, 'type' | 'aliases' | 'isRest' | 'takesPosition'> {
   readonly name: string;
   readonly isPositional?: boolean;
 }
@@ -30,8 +30,11 @@ const omittedCommonParameters = [
   'OutVariable',
   'PipelineVariable',
 ];
-const confirmParameter: ParameterSpec = { name: 'Confirm', type: 'switch' };
-const riskParameters: readonly ParameterSpec[] = [{ name: 'WhatIf', type: 'switch' }, confirmParameter];
+const confirmParameter: ParameterSpec = { name: 'Confirm', type: 'switch', aliases: ['cf'] };
+const riskParameters: readonly ParameterSpec[] = [
+  { name: 'WhatIf', type: 'switch', aliases: ['wi'] },
+  confirmParameter,
+];
 const inputParameter: ParameterSpec = { name: 'InputObject', type: 'any' };
 
 /** Lists the parameters that a cmdlet has without declaring them. */
@@ -91,7 +94,12 @@ export function matchArguments<P extends Parameter>(
     else matched.set(parameter, queue.at(-1)?.name === undefined ? queue.pop()?.value : undefined);
   }
   for (const parameter of parameters)
-    if (parameter.isPositional && !matched.has(parameter) && extra.length > 0)
+    if (
+      parameter.isPositional &&
+      !matched.has(parameter) &&
+      extra.length > 0 &&
+      (parameter.takesPosition?.(extra[0] ?? null) ?? true)
+    )
       matched.set(parameter, parameter.isRest && extra.length > 1 ? extra.splice(0) : extra.shift());
   return { matched, extra };
 }
@@ -135,8 +143,8 @@ export function bindArguments(
   given: readonly Argument[],
 ): Pick<CmdletCall, 'args' | 'values'> {
   const { matched, extra } = matchCmdletArguments(cmdlet, given);
-  if (extra[0] !== undefined && cmdlet.omittedParameters?.includes('ArgumentList'))
-    throw createFatalError('omittedParameter', { name: 'ArgumentList', cmdlet: cmdlet.name });
+  if (extra[0] !== undefined && cmdlet.omittedPosition !== undefined)
+    throw createFatalError('omittedParameter', { name: cmdlet.omittedPosition, cmdlet: cmdlet.name });
   if (extra[0] !== undefined) throw createError('extraArgument', { text: toText(extra[0]) });
   const args: Partial<Record<ParameterName, readonly string[]>> = {};
   const values: Partial<Record<ParameterName, Value>> = {};

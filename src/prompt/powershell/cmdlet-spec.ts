@@ -16,6 +16,8 @@ export interface ParameterSpec {
   readonly aliases?: readonly string[];
   /** Positional parameters receive their values in the order of their declaration. */
   readonly isPositional?: true;
+  /** A value that fails this test goes to the next positional parameter. */
+  readonly takesPosition?: (value: Value) => boolean;
   /** Whether the parameter receives all the remaining positional values. */
   readonly isRest?: true;
   readonly isRequired?: true;
@@ -73,6 +75,8 @@ export type CmdletSpec = {
   readonly parameters: readonly ParameterSpec[];
   /** The parameters of the real cmdlet that are not simulated. */
   readonly omittedParameters?: readonly string[];
+  /** The omitted parameter that would receive a further positional value. */
+  readonly omittedPosition?: string;
   /** The names of the types that the cmdlet accepts from the pipeline. */
   readonly inputs?: readonly string[] | 'any';
   readonly output?: ClusterObjectType;

@@ -24,27 +24,51 @@ function formatCell(value: Value = null): string {
   return `{${shown.join(', ')}${items.length > MAX_CELL_ITEMS ? '...' : ''}}`;
 }
 
-function toTableLines(objects: readonly PsObject[], columns: readonly string[]): readonly string[] {
+interface Column {
+  readonly width: number;
+  readonly isNumeric: boolean;
+}
+
+/** The columns of a table whose heading has been printed. */
+export interface OpenTable {
+  shape?: string | undefined;
+  columns?: readonly Column[];
+}
+
+/** The window and the files store line breaks without carriage returns. */
+export const toLineFeeds = (text: string): string => text.replaceAll('\r\n', '\n');
+
+/** Where PowerShell would truncate a later row of an open table, its column becomes wider. */
+function layOutTable(objects: readonly PsObject[], names: readonly string[], earlier?: readonly Column[]) {
   let size = 0;
-  const cellsByColumn = columns.map((name, index) => {
+  const columns = names.map((name, index) => {
     const values = objects.map((object) => object.get(name));
     const cells = [
       name,
       '-'.repeat(name.length),
-      ...values.map((value) => formatCell(value).split('\n')[0] ?? ''),
+      ...values.map((value) => formatCell(value).split(/\r?\n/)[0] ?? ''),
     ];
-    const width = Math.max(getWidth(cells), objects[0]?.traits.widths?.[index] ?? 0);
+    const width = Math.max(
+      getWidth(cells),
+      earlier?.[index]?.width ?? objects[0]?.traits.widths?.[index] ?? 0,
+    );
     size = checkLength(size + width * cells.length);
     const isNumeric =
-      ['number', 'boolean'].includes(typeof values[0]) && objects[0]?.type !== 'DictionaryEntry';
-    return cells.map((cell) => (isNumeric ? cell.padStart(width) : cell.padEnd(width)));
+      earlier?.[index]?.isNumeric ??
+      (['number', 'boolean'].includes(typeof values[0]) && objects[0]?.type !== 'DictionaryEntry');
+    return {
+      width,
+      isNumeric,
+      cells: cells.map((cell) => (isNumeric ? cell.padStart(width) : cell.padEnd(width))),
+    };
   });
-  return (cellsByColumn[0] ?? []).map((_, row) =>
-    cellsByColumn
-      .map((cells) => cells[row])
+  const lines = (columns[0]?.cells ?? []).map((_, row) =>
+    columns
+      .map(({ cells }) => cells[row])
       .join(' ')
       .trimEnd(),
   );
+  return { lines, columns };
 }
 
 function formatList(objects: readonly PsObject[], columns: readonly string[]): readonly PromptOutputItem[] {
@@ -52,35 +76,45 @@ function formatList(objects: readonly PsObject[], columns: readonly string[]): r
   checkLength(width * columns.length * objects.length);
   return objects.flatMap((object) => [
     blankLine,
-    ...columns.map((name) => rawLine(`${name.padEnd(width)} : ${formatCell(object.get(name))}`.trimEnd())),
+    ...columns.map((name) =>
+      rawLine(`${name.padEnd(width)} : ${toLineFeeds(formatCell(object.get(name)))}`.trimEnd()),
+    ),
   ]);
 }
 
 const listColumns = (object: PsObject): readonly string[] =>
-  typeof object.traits.view === 'object' ? object.traits.view : object.list().map(([key]) => String(key));
+  typeof object.traits.view === 'object' ? object.traits.view : object.list().map(([key]) => key);
 
 /** A table that is wider than the window becomes a list, so that no column is lost. */
 function formatObjects(
   objects: readonly PsObject[],
-  columns: readonly string[],
+  names: readonly string[],
   layout: Layout,
+  open: OpenTable,
   width = Infinity,
 ) {
-  const lines = layout === 'list' ? null : toTableLines(objects, columns);
-  if (lines === null || getWidth(lines) > width) return formatList(objects, columns);
-  return [blankLine, preformatted(lines.slice(layout === 'headless' ? 2 : 0))];
+  const earlier = open.shape === names.join() ? open.columns : undefined;
+  const table = layout === 'list' ? null : layOutTable(objects, names, earlier);
+  open.shape = undefined;
+  if (table === null || getWidth(table.lines) > width) return formatList(objects, names);
+  Object.assign(open, { shape: names.join(), columns: table.columns });
+  if (earlier !== undefined) return [preformatted(table.lines.slice(2))];
+  return [blankLine, preformatted(table.lines.slice(layout === 'headless' ? 2 : 0))];
 }
 
 function formatScalar(value: Value): readonly PromptOutputItem[] {
   if (isKind(value, 'text')) return value.output;
-  return isKind(value, 'date') ? [blankLine, rawLine(formatDate(value, 'F'))] : [rawLine(toText(value))];
+  return isKind(value, 'date')
+    ? [blankLine, rawLine(formatDate(value, 'F'))]
+    : [rawLine(toLineFeeds(toText(value)))];
 }
 
-/** Formats the output of a pipeline. Consecutive objects with the same columns share a table. */
+/** Formats the output of a pipeline. Objects with the same columns share a table, even across other text. */
 export function formatValues(
   { world, at }: ProgramContext,
   values: readonly Value[],
   layout?: Layout,
+  open: OpenTable = {},
 ): readonly PromptOutputItem[] {
   const expand = (value: Value): Value | Value[] =>
     isKind(value, 'span')
@@ -99,11 +133,12 @@ export function formatValues(
   return runs.flatMap(({ shape, values: run }, index) => {
     const objects = run.filter((value) => value instanceof PsObject);
     const [first] = objects;
+    if (run.some((value) => isKind(value, 'text'))) open.shape = undefined;
     if (shape === null || first === undefined) return run.flatMap(formatScalar);
     const columns = listColumns(first);
     const isWide =
       columns.length > MAX_TABLE_COLUMNS && (first.type === CUSTOM_OBJECT || !first.traits.widths);
-    const output = formatObjects(objects, columns, layout ?? (isWide ? 'list' : 'table'), at.columns);
+    const output = formatObjects(objects, columns, layout ?? (isWide ? 'list' : 'table'), open, at.columns);
     return runs[index + 1]?.shape === null ? [...output, blankLine] : output;
   });
 }

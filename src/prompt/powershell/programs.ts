@@ -8,7 +8,7 @@ import { messageLine, outputResponse, rawLine } from '../responses.ts';
 import { planProgramInput } from '../shell.ts';
 import { parseProgramCall, stripQuotes } from '../tokens.ts';
 import { toLines } from './formatting.ts';
-import { createFatalError, ScriptError } from './messages.ts';
+import { createFatalError, formatWarning, ScriptError } from './messages.ts';
 import { toProgramName } from './program-names.ts';
 import { type Context, createCollector, emit, type Stage, toProgramContext } from './runtime/context.ts';
 import type { Task } from './runtime/runtime.ts';
@@ -120,6 +120,19 @@ function* toWord(context: Context, node: Expression): Task<string> {
   return joinTexts(pieces, node.kind === 'array' ? ',' : '');
 }
 
+/** In Windows PowerShell, these names are aliases of cmdlets, whereas the simulator runs the program. */
+function checkAlias(
+  { runtime, isDisplayed, isReadAsText }: Context,
+  typed: string,
+  { redirections }: CommandNode,
+): void {
+  const isRedirected = redirections.some(({ operator }) => !operator.startsWith('2'));
+  if (/^(?:dir|ls)$/i.test(typed) && !isDisplayed && !isReadAsText && !isRedirected)
+    throw createFatalError('directoryObjects');
+  if (/^sc$/i.test(typed))
+    runtime.print(formatWarning(runtime.context.reader, messageLine('powershell:scAlias')));
+}
+
 /** A program applies its own redirections, because only it knows which output goes to standard error. */
 export function* createProgramStage(
   context: Context,
@@ -127,6 +140,7 @@ export function* createProgramStage(
   command: CommandNode,
   hasInput: boolean,
 ): Task<Stage> {
+  checkAlias(context, typed, command);
   const words = [toProgramName(typed) + (/^\w+-\w+$/.test(typed) ? '' : parseProgramCall(typed).rest)];
   for (const { name, value } of command.args) {
     const word = value === undefined ? '' : yield* toWord(context, value);

@@ -121,7 +121,7 @@ test.each([
     'Remove-Cluster -Force; New-Cluster C2 -Node A, B -StaticAddress 10.1.0.77 -NoStorage; (Get-ClusterAvailableDisk | Add-ClusterDisk).State',
     /Online\nOnline$/,
   ],
-  ["Set-ClusterOwnerNode A -Resource 'Disk (FS1)'; Move-ClusterGroup FS1 B", /Move-ClusterGroup : /],
+  ["Set-ClusterOwnerNode -Owners A -Resource 'Disk (FS1)'; Move-ClusterGroup FS1 B", /Move-ClusterGroup : /],
   ['Test-Path \\\\DC\\witness, C:\\missing', /^True\nFalse$/],
   ["Set-Content C:\\a.ps1 '1 + 1'; C:/a.ps1", /^2$/],
   ["Set-Content C:\\a.ps1 'param($x) $x * 2; exit 3'; C:\\a.ps1 -x 2; $LASTEXITCODE", /^4\n3$/],

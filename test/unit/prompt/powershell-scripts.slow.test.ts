@@ -42,12 +42,23 @@ test.each([
   ['Start-Sleep 100000', '24 simulated hours'],
   ['#'.repeat(1_000_000), 'longer than'],
   ["('a' * 5000 + '!') -match '^(a+)+$'", 'False'],
-  ["''.constructor", 'not simulated'],
-  ["''.__proto__.toString()", 'not simulated'],
+  ["('a' * 100 + '!') -match '^(a+)+\\1$'", 'limit on steps'],
+  ["('a' * 900000) -match ('a?' * 400 + 'b')", 'limit on steps'],
+  ["('a' * 900000) -like ('*a' * 400 + 'b')", 'limit on steps'],
+  ["@('a') * 100000 -contains ('b' * 900000)", 'limit on steps'],
+  ["'a' -match '((a{1000}){1000}){1000}'", 'memory limit'],
+  ['while ($true) { Start-Sleep -Milliseconds 1; 1..300 | % { Get-Cluster } > $null }', 'Wait longer'],
+  ["''.constructor()", 'not simulated'],
+  ["''.__proto__.toString()", 'null value'],
   ['@{}.hasOwnProperty(1)', 'not simulated'],
   ['[constructor]::name', 'not simulated'],
 ])('ends the unreasonable script %#', (line, message) => {
   expect(openPowerShell().type(line)).toContain(message);
+});
+
+test('a loop that sleeps can poll for hours', () => {
+  const line = '$end = (Get-Date).AddHours(6); while ((Get-Date) -lt $end) { sleep 2; $n = Get-Cluster }; 1';
+  expect(openPowerShell().runStep({ run: { line, prints: 1 } })).toBeNull();
 });
 
 test('the help examples bind, and can be completed and entered at any length', () => {

@@ -50,7 +50,7 @@ function addComputerName(value: Value, name: string, isHidden: boolean): Value {
   if (!isKind(value, 'object')) return value;
   const entries = value.list();
   const isShown = value.type === CUSTOM_OBJECT && !isHidden;
-  const traits = isShown ? value.traits : { view: entries.map(([key]) => String(key)), ...value.traits };
+  const traits = isShown ? value.traits : { view: entries.map(([key]) => key), ...value.traits };
   return new PsObject(value.type, [...entries, ['PSComputerName', name]], traits);
 }
 
@@ -103,16 +103,22 @@ function readUpdates({ world, args }: CmdletCall, { name }: ComputerNode) {
 }
 
 const shutdownParameters = [
-  { ...computerParameter, isPositional: true },
-  { name: 'Force', type: 'switch' },
+  { ...computerParameter, isPositional: true, aliases: ['cn', '__SERVER', 'Server', 'IPAddress'] },
+  { name: 'Force', type: 'switch', aliases: ['f'] },
 ] as const;
 
 export const computerCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-HotFix',
     parameters: [
-      { name: 'Id', type: 'list', isPositional: true, suggest: () => [CUMULATIVE_UPDATE_ID] },
-      computerParameter,
+      {
+        name: 'Id',
+        type: 'list',
+        isPositional: true,
+        aliases: ['HFID'],
+        suggest: () => [CUMULATIVE_UPDATE_ID],
+      },
+      { ...computerParameter, aliases: ['cn', '__Server', 'IPAddress'] },
     ],
     omittedParameters: ['Description', 'Credential'],
     worksWithoutCluster: true,
@@ -125,10 +131,11 @@ export const computerCmdlets: readonly CmdletSpec[] = [
       ...shutdownParameters,
       { name: 'Wait', type: 'switch' },
       { name: 'For', type: 'string', choices: ['PowerShell', 'WinRM', 'Wmi'] },
-      { name: 'Timeout', type: 'number' },
+      { name: 'Timeout', type: 'number', aliases: ['TimeoutSec'] },
       { name: 'Delay', type: 'number' },
     ],
     omittedParameters: ['Credential', 'Protocol', 'AsJob'],
+    omittedPosition: 'Credential',
     worksWithoutCluster: true,
     confirmation: 'onRequest',
     examples: ['Restart-Computer NODE2 -Force -Wait -Timeout 900'],
@@ -138,6 +145,7 @@ export const computerCmdlets: readonly CmdletSpec[] = [
     name: 'Stop-Computer',
     parameters: shutdownParameters,
     omittedParameters: ['Credential', 'Protocol', 'AsJob'],
+    omittedPosition: 'Credential',
     worksWithoutCluster: true,
     confirmation: 'onRequest',
     examples: ['Stop-Computer NODE2 -Force'],
@@ -147,10 +155,10 @@ export const computerCmdlets: readonly CmdletSpec[] = [
     name: 'Invoke-Command',
     aliases: ['icm'],
     parameters: [
-      { ...computerParameter, isPositional: true },
+      { ...computerParameter, isPositional: true, takesPosition: (value) => !isKind(value, 'block') },
       { name: 'ScriptBlock', type: 'any', isPositional: true, isRequired: true, aliases: ['Command'] },
       { name: 'ArgumentList', type: 'any', aliases: ['Args'] },
-      { name: 'HideComputerName', type: 'switch' },
+      { name: 'HideComputerName', type: 'switch', aliases: ['hcn'] },
     ],
     omittedParameters: ['Session', 'Credential', 'FilePath', 'AsJob', 'Authentication', 'ThrottleLimit'],
     worksWithoutCluster: true,

@@ -15,7 +15,7 @@ const pathParameter: ParameterSpec = {
   name: 'Path',
   type: 'list',
   isPositional: true,
-  aliases: ['LiteralPath'],
+  aliases: ['LiteralPath', 'PSPath'],
 };
 const encodingParameter: ParameterSpec = { name: 'Encoding', type: 'string' };
 
@@ -46,7 +46,7 @@ function getContent(call: CmdletCall): PipelineData {
       Math.max(0, all.length - toInteger(Tail ?? all.length, 0)),
       toInteger(TotalCount ?? all.length, 0),
     );
-    return Raw ? [joinTexts(lines, '\n')] : lines;
+    return Raw && lines.length > 0 ? [joinTexts([...lines, ''], '\r\n')] : lines;
   };
   return { objects: listPaths(call).flatMap<Value | ScriptError>((path) => attempt(() => read(path))) };
 }
@@ -62,6 +62,7 @@ function selectString(call: CmdletCall): PipelineData {
   const patterns = (args.Pattern ?? []).map((pattern) =>
     args.SimpleMatch ? escapePattern(pattern) : pattern,
   );
+  const options = { isCaseSensitive: 'CaseSensitive' in args, spend: context.runtime.spend };
   const files =
     args.Path ??
     input?.filter((value) => getTypeName(value) === 'FileInfo').map((value) => toText(value)) ??
@@ -73,12 +74,15 @@ function selectString(call: CmdletCall): PipelineData {
       : [{ Path: '', lines: (input ?? []).map((value) => toText(value)) }];
   const matches = sources.flatMap(({ Path, lines }) =>
     lines.flatMap((Line, index) => {
-      context.runtime.spend(patterns.length * (1 + Line.length / 40));
-      const isMatch = patterns.some((pattern) => findMatch(Line, pattern, 'CaseSensitive' in args) !== null);
+      const isMatch = patterns.some((pattern) => findMatch(Line, pattern, options) !== null);
       const text = Path === '' ? Line : `${Path}:${index + 1}:${Line}`;
       return isMatch === 'NotMatch' in args
         ? []
-        : createObject('MatchInfo', { Line, LineNumber: index + 1, Path }, { text, view: 'text' });
+        : createObject(
+            'MatchInfo',
+            { Line, LineNumber: index + 1, Path: Path || 'InputStream' },
+            { text, view: 'text' },
+          );
     }),
   );
   return { objects: args.Quiet ? [matches.length > 0] : matches };
@@ -134,7 +138,10 @@ export const fileCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Test-Path',
-    parameters: [pathParameter, { name: 'PathType', type: 'string', choices: ['Any', 'Container', 'Leaf'] }],
+    parameters: [
+      pathParameter,
+      { name: 'PathType', type: 'string', aliases: ['Type'], choices: ['Any', 'Container', 'Leaf'] },
+    ],
     inputs: ['String'],
     worksWithoutCluster: true,
     examples: ['Test-Path \\\\MGMT1\\witness'],
@@ -160,10 +167,16 @@ export const fileCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Out-File',
     parameters: [
-      { name: 'FilePath', type: 'string', isPositional: true, isRequired: true },
+      {
+        name: 'FilePath',
+        type: 'string',
+        isPositional: true,
+        aliases: ['LiteralPath', 'PSPath'],
+        isRequired: true,
+      },
       { name: 'Append', type: 'switch' },
       { name: 'Force', type: 'switch' },
-      encodingParameter,
+      { ...encodingParameter, isPositional: true },
     ],
     omittedParameters: ['NoClobber', 'Width'],
     inputs: 'any',

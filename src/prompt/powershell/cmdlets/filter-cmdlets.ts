@@ -1,6 +1,6 @@
 import type { CmdletCall, CmdletSpec, ParameterSpec } from '../cmdlet-spec.ts';
-import { createError, notSimulated } from '../messages.ts';
-import { collect, emit, runWithItem, type Stage } from '../runtime/context.ts';
+import { createError, createFatalError, notSimulated } from '../messages.ts';
+import { collect, createCollector, emit, runWithItem, type Stage } from '../runtime/context.ts';
 import type { Task, Work } from '../runtime/runtime.ts';
 import { findOption, lacksProperty, select, selectProperties } from '../selection.ts';
 import { toBoolean, toInteger, toText } from '../values/convert.ts';
@@ -44,7 +44,9 @@ function createFilter({ context, args, values }: CmdletCall): Stage {
         ? yield* collect(context, (inner) => runWithItem(inner, selector.block, object))
         : yield* select(context, selector, object);
       const result =
-        operator === undefined ? value : applyOperator(operator.toLowerCase(), value, values.Value ?? null);
+        operator === undefined
+          ? value
+          : applyOperator(operator.toLowerCase(), value, values.Value ?? null, context.runtime.spend);
       if (toBoolean(result)) yield* context.out(object);
     },
   };
@@ -76,35 +78,52 @@ function createMapper({ context, values }: CmdletCall): Stage {
 
 function* project({ context, args, values, fail }: CmdletCall, object: Value): Task<Value> {
   const [name] = args.ExpandProperty ?? [];
-  if (name !== undefined && lacksProperty(object, name)) yield* fail(createError('noProperty', { name }));
+  if (name !== undefined && lacksProperty(context, object, name))
+    yield* fail(createError('noProperty', { name }));
   if (values.ExpandProperty !== undefined) return yield* select(context, values.ExpandProperty, object);
   if (values.Property === undefined) return [object];
   const selection = yield* selectProperties(context, toList(values.Property), object);
   for (const [name] of selection.list())
-    if (args.ExcludeProperty?.some((pattern) => isLike(String(name), pattern))) selection.delete(name);
+    if (args.ExcludeProperty?.some((pattern) => isLike(name, pattern, context.runtime)))
+      selection.delete(name);
   return selection;
 }
 
-function* selectObjects(call: CmdletCall): Task {
-  const { context, values, input } = call;
+function createSelector(call: CmdletCall): Stage {
+  const { context, values } = call;
   if (values.ExpandProperty !== undefined && values.Property !== undefined)
     throw notSimulated('-Property -ExpandProperty');
   const [first, last, skip = 0] = [values.First, values.Last, values.Skip].map((count) =>
     count === undefined ? count : toInteger(count, 0),
   );
-  const all = input ?? [];
   // With only -Last, -Skip counts from the end.
   const isFromEnd = last !== undefined && first === undefined;
-  const kept = isFromEnd ? all.slice(0, Math.max(0, all.length - skip)) : all.slice(skip);
-  const isSelected = (index: number) =>
-    (first ?? last) === undefined || index < (first ?? 0) || index >= kept.length - (last ?? 0);
+  const end = isFromEnd ? 0 : skip + (first ?? Infinity);
+  const rest: Value[] = [];
+  const keep = createCollector(context, rest);
   const seen = new Set<string>();
-  for (const object of kept.filter((_, index) => isSelected(index)))
+  let count = 0;
+  function* write(object: Value): Task {
     for (const result of toList(yield* project(call, object))) {
       const key = values.Unique ? toText(result) : '';
       if (result !== null && !seen.has(key)) yield* emit(context, [result]);
       if (values.Unique) seen.add(key);
     }
+  }
+  return {
+    process(object) {
+      if (object === null) return [];
+      if (isKind(object, 'text')) throw createFatalError('formattedInput');
+      count += 1;
+      if (count > end) return last === undefined ? [] : keep(object);
+      return count > skip ? write(object) : [];
+    },
+    isSatisfied: () => last === undefined && first !== 0 && count >= end,
+    *end() {
+      const kept = rest.slice(0, Math.max(0, rest.length - (isFromEnd ? skip : 0)));
+      for (const object of kept.slice(Math.max(0, kept.length - (last ?? 0)))) yield* write(object);
+    },
+  };
 }
 
 function* sortObjects({ context, args, values, input }: CmdletCall): Task {
@@ -147,8 +166,9 @@ export const filterCmdlets: readonly CmdletSpec[] = [
       propertyParameter,
       { name: 'Value', type: 'any', isPositional: true },
       { name: 'FilterScript', type: 'any' },
-      ...comparisons.map((name) => ({ name, type: 'switch' as const })),
+      ...comparisons.map((name) => ({ name, type: 'switch' as const, aliases: [`I${name}`] })),
     ],
+    omittedParameters: [...comparisons.map((name) => `C${name}`), 'Is', 'IsNot'],
     examples: [
       'Get-ClusterResource | Where-Object State -ne Online',
       "Get-ClusterNode | Where-Object { $_.State -eq 'Up' -and $_.NodeWeight -gt 0 }",
@@ -187,12 +207,12 @@ export const filterCmdlets: readonly CmdletSpec[] = [
       { name: 'Unique', type: 'switch' },
       { name: 'AutoSize', type: 'switch', legacy: 'parameter' },
     ],
-    omittedParameters: ['Index', 'SkipLast'],
+    omittedParameters: ['Index', 'SkipLast', 'Wait'],
     examples: [
       'Get-ClusterNode | Select-Object Name, DrainStatus',
       'Get-ClusterNode | Select-Object -First 1 -ExpandProperty Name',
     ],
-    run: selectObjects,
+    stream: createSelector,
   },
   {
     ...takesAnyInput,

@@ -57,7 +57,7 @@ export const formatCmdlets: readonly CmdletSpec[] = [
     examples: ['Get-ClusterNode | Out-String -Stream | Select-String Up'],
     read(call) {
       const lines = toLines(call, call.input ?? []);
-      return { objects: call.args.Stream ? lines : [joinTexts([...lines, ''], '\n')] };
+      return { objects: call.args.Stream ? lines : [joinTexts([...lines, ''], '\r\n')] };
     },
   },
   {

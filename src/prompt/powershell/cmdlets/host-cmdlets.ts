@@ -5,14 +5,19 @@ import type { CmdletCall, CmdletSpec, ParameterSpec, PipelineData } from '../cmd
 import { createError, formatWarning, ScriptError } from '../messages.ts';
 import { emit, findError, getPreference, isSilent, type Stage } from '../runtime/context.ts';
 import type { Work } from '../runtime/runtime.ts';
-import { convertTo, toNumber, toText } from '../values/convert.ts';
+import { convertTo, joinTexts, toNumber, toText } from '../values/convert.ts';
 import { createSpan, getLocalTime, unitsMs } from '../values/dates.ts';
 import { formatValue } from '../values/format-strings.ts';
-import { applyOperator } from '../values/operators.ts';
+import { subtract } from '../values/operators.ts';
 import { toList, type Value } from '../values/values.ts';
 import { takesAnyInput } from './filter-cmdlets.ts';
 
-const messageParameter: ParameterSpec = { name: 'Message', type: 'any', isPositional: true };
+const messageParameter: ParameterSpec = {
+  name: 'Message',
+  type: 'any',
+  isPositional: true,
+  aliases: ['Msg'],
+};
 const spanUnits = ['Days', 'Hours', 'Minutes', 'Seconds'] as const;
 
 /** Creates a cmdlet's stage, which writes its argument or else each input object. */
@@ -21,13 +26,8 @@ const writeEach =
   (call: CmdletCall): Stage => ({ process: (value) => write(call, call.values[name] ?? value) ?? [] });
 
 function writeHost({ context: { runtime }, args }: CmdletCall, value: Value): undefined {
-  const text = toText(
-    applyOperator(
-      'join',
-      toList(value).map((item) => (Array.isArray(item) ? toText(item) : formatValue(item))),
-      args.Separator?.[0] ?? ' ',
-    ),
-  );
+  const texts = toList(value).map((item) => (Array.isArray(item) ? toText(item) : formatValue(item)));
+  const text = joinTexts(texts, args.Separator?.[0] ?? ' ');
   const color = args.ForegroundColor?.[0] ?? '';
   const tone = /red/i.test(color) ? 'error' : /yellow/i.test(color) ? 'warning' : undefined;
   runtime.write({ kind: 'raw', text, ...(tone && { tone }) }, 'NoNewline' in args);
@@ -55,7 +55,7 @@ function newTimeSpan({ world, at, values }: CmdletCall): PipelineData {
     convertTo('datetime', date ?? getLocalTime(world, at.node)),
   );
   const ms = spanUnits.reduce((sum, unit) => sum + unitsMs[unit] * toNumber(values[unit] ?? 0), 0);
-  return { objects: [applyOperator('+', applyOperator('-', end, start), createSpan(ms))] };
+  return { objects: [subtract(subtract(end, start), createSpan(-ms))] };
 }
 
 export const hostCmdlets: readonly CmdletSpec[] = [
@@ -115,6 +115,7 @@ export const hostCmdlets: readonly CmdletSpec[] = [
       { name: 'Completed', type: 'switch' },
     ],
     omittedParameters: ['Id', 'ParentId', 'CurrentOperation', 'SecondsRemaining'],
+    omittedPosition: 'Id',
     worksWithoutCluster: true,
     examples: ['Write-Progress Patching NODE1'],
     read: () => ({ objects: [] }),
@@ -151,7 +152,7 @@ export const hostCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-Date',
     parameters: [
-      { name: 'Date', type: 'any', isPositional: true },
+      { name: 'Date', type: 'any', isPositional: true, aliases: ['LastWriteTime'] },
       { name: 'Format', type: 'string' },
     ],
     omittedParameters: ['UFormat', 'Year', 'Month', 'Day', 'Hour', 'Minute', 'Second', 'DisplayHint'],
@@ -162,7 +163,7 @@ export const hostCmdlets: readonly CmdletSpec[] = [
   {
     name: 'New-TimeSpan',
     parameters: [
-      { name: 'Start', type: 'any', isPositional: true },
+      { name: 'Start', type: 'any', isPositional: true, aliases: ['LastWriteTime'] },
       { name: 'End', type: 'any', isPositional: true },
       ...spanUnits.map((name) => ({ name, type: 'number' as const })),
     ],

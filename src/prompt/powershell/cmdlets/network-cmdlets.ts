@@ -168,7 +168,7 @@ export const networkCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-NetAdapter',
     parameters: [
-      { name: 'Name', type: 'list', isPositional: true },
+      { name: 'Name', type: 'list', isPositional: true, aliases: ['ifAlias', 'InterfaceAlias'] },
       { name: 'Physical', type: 'switch' },
       sessionParameter,
     ],
@@ -180,8 +180,8 @@ export const networkCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-NetIPAddress',
     parameters: [
-      { name: 'IPAddress', type: 'list', isPositional: true },
-      { name: 'InterfaceAlias', type: 'list' },
+      { name: 'IPAddress', type: 'list', isPositional: true, aliases: ['LocalAddress'] },
+      { name: 'InterfaceAlias', type: 'list', aliases: ['ifAlias'] },
       { name: 'AddressFamily', type: 'string', choices: ['IPv4'] },
       sessionParameter,
     ],
@@ -193,11 +193,17 @@ export const networkCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Test-Connection',
     parameters: [
-      { ...computerParameter, isPositional: true, isRequired: true },
+      {
+        ...computerParameter,
+        isPositional: true,
+        isRequired: true,
+        aliases: ['cn', 'IPAddress', '__SERVER', 'Server', 'Destination'],
+      },
       { name: 'Count', type: 'number' },
       { name: 'Quiet', type: 'switch' },
     ],
     omittedParameters: ['Source', 'BufferSize', 'Delay', 'TimeToLive', 'AsJob'],
+    omittedPosition: 'Source',
     worksWithoutCluster: true,
     examples: ['Test-Connection NODE2 -Count 1 -Quiet'],
     read: testConnection,
@@ -206,9 +212,15 @@ export const networkCmdlets: readonly CmdletSpec[] = [
     name: 'Test-NetConnection',
     aliases: ['tnc'],
     parameters: [
-      { ...computerParameter, type: 'string', isPositional: true, isRequired: true },
+      {
+        ...computerParameter,
+        type: 'string',
+        isPositional: true,
+        isRequired: true,
+        aliases: ['cn', 'RemoteAddress'],
+      },
       { name: 'CommonTCPPort', type: 'string', isPositional: true, choices: Object.keys(commonPorts) },
-      { name: 'Port', type: 'number' },
+      { name: 'Port', type: 'number', aliases: ['RemotePort'] },
       { name: 'InformationLevel', type: 'string', choices: ['Quiet', 'Detailed'] },
     ],
     omittedParameters: ['TraceRoute', 'Hops', 'DiagnoseRouting'],

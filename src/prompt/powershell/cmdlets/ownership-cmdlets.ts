@@ -46,7 +46,7 @@ export const ownershipCmdlets: readonly CmdletSpec[] = [
   {
     ...common,
     name: 'Get-ClusterOwnerNode',
-    parameters: targetParameters,
+    parameters: targetParameters.map((one) => (one.name === 'Resource' ? { ...one, aliases: ['Res'] } : one)),
     examples: ['Get-ClusterGroup FS1 | Get-ClusterResource | Get-ClusterOwnerNode'],
     read: (call) => ({ objects: listOwned(call).map((object) => describeOwners(call.world, object)) }),
   },
@@ -57,7 +57,6 @@ export const ownershipCmdlets: readonly CmdletSpec[] = [
       {
         name: 'Owners',
         type: 'list',
-        isPositional: true,
         isRequired: true,
         suggest: suggestNames('ClusterNode'),
       },

@@ -9,7 +9,7 @@ import type { Task } from '../runtime/runtime.ts';
 import { computerParameter, connectToComputer, readComputers, selectByName } from '../targets.ts';
 import { toText } from '../values/convert.ts';
 import { ServiceControllerStatus, ServiceStartMode } from '../values/enumerations.ts';
-import { createObject, isKind, type PsObject } from '../values/values.ts';
+import { createObject, getTypeName, isKind, type PsObject, toList } from '../values/values.ts';
 
 const statuses = {
   started: ServiceControllerStatus.Running,
@@ -74,9 +74,13 @@ const createControl = (
   confirmation: 'onRequest',
   examples: [`${name} ClusSvc`],
   *run(call) {
-    if ((call.input ?? call.args.Name ?? call.args.DisplayName) === undefined)
+    // Service objects can also be passed by position.
+    const given = toList(call.values.Name ?? []);
+    const isObjects = given.length > 0 && given.every((one) => getTypeName(one) === 'ServiceController');
+    const input = call.input ?? (isObjects ? given : null);
+    if ((input ?? call.args.Name ?? call.args.DisplayName) === undefined)
       throw createError('missingValue', { name: 'Name' });
-    for (const service of call.input ?? readServices(call, connectToComputer(call, call.at.node))) {
+    for (const service of input ?? readServices(call, connectToComputer(call, call.at.node))) {
       if (service instanceof ScriptError) yield* call.fail(service);
       else if (isKind(service, 'object')) yield* controlService(call, service, actions);
     }

@@ -25,7 +25,11 @@ import {
 import { toText } from '../values/convert.ts';
 import { createObject, isKind, type PsObject } from '../values/values.ts';
 
-export const sessionParameter: ParameterSpec = { ...computerParameter, name: 'CimSession', aliases: [] };
+export const sessionParameter: ParameterSpec = {
+  ...computerParameter,
+  name: 'CimSession',
+  aliases: ['Session'],
+};
 const shareName: ParameterSpec = { name: 'Name', type: 'list', isPositional: true };
 
 /** Lists the disks that every node can use and that are not yet resources, with the names that they would get. */
@@ -155,6 +159,7 @@ export const storageCmdlets: readonly CmdletSpec[] = [
     name: 'Get-SmbShare',
     parameters: [shareName, sessionParameter],
     omittedParameters: ['ScopeName', 'Special'],
+    omittedPosition: 'ScopeName',
     worksWithoutCluster: true,
     examples: ['Get-SmbShare -CimSession MGMT1'],
     read: (call) => readComputers(call, (node) => readShares(call, node)),
@@ -163,6 +168,7 @@ export const storageCmdlets: readonly CmdletSpec[] = [
     name: 'Get-SmbShareAccess',
     parameters: [shareName, sessionParameter],
     omittedParameters: ['ScopeName'],
+    omittedPosition: 'ScopeName',
     inputs: ['SmbShare'],
     worksWithoutCluster: true,
     examples: ['Get-SmbShareAccess witness -CimSession MGMT1'],

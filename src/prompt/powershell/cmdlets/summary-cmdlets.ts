@@ -1,12 +1,14 @@
+import { sameName } from '#domain/selectors';
 import { requireValue } from '../binding.ts';
 import type { CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
-import { createError, notSimulated } from '../messages.ts';
+import { createError, createFatalError, notSimulated } from '../messages.ts';
 import { emit } from '../runtime/context.ts';
 import type { Task } from '../runtime/runtime.ts';
 import { lacksProperty, select } from '../selection.ts';
 import { convertTo, normalizeType, toNumber, toText } from '../values/convert.ts';
-import { getMethods, getProperties } from '../values/members.ts';
+import { getMethods, getProperties, toKey } from '../values/members.ts';
 import { compare } from '../values/operators.ts';
+import { isLike } from '../values/patterns.ts';
 import {
   CUSTOM_OBJECT,
   createObject,
@@ -24,12 +26,14 @@ function* groupObjects({ context, args, values, input }: CmdletCall): Task {
   for (const object of input ?? []) {
     const keys: Value[] = values.Property === undefined ? [object] : [];
     for (const selector of toList(values.Property ?? [])) keys.push(yield* select(context, selector, object));
-    const name = keys.map((key) => toText(key)).join(', ');
+    const keepsType = args.AsHashTable && !args.AsString;
+    if (keepsType && keys.length > 1) throw createError('singleValue', { name: 'Property' });
+    const name = keepsType ? toKey(keys[0] ?? null) : keys.map((key) => toText(key)).join(', ');
     const members = groups.get(name);
     if (Array.isArray(members)) members.push(object);
     else groups.set(name, [object]);
   }
-  const toGroup = ([Name, Group]: readonly [string | number, Value]) =>
+  const toGroup = ([Name, Group]: readonly [Value, Value]) =>
     createObject(
       'GroupInfo',
       { Count: toList(Group).length, Name, ...(!args.NoElement && { Group }) },
@@ -40,10 +44,11 @@ function* groupObjects({ context, args, values, input }: CmdletCall): Task {
 
 function* measureObjects({ context, args, input, fail }: CmdletCall): Task {
   const [Property = null] = args.Property ?? [];
+  if (input?.some((value) => isKind(value, 'text'))) throw createFatalError('formattedInput');
   const values: Value[] = [];
   for (const object of input ?? [])
     if (Property === null) values.push(object);
-    else if (!lacksProperty(object, Property)) values.push(yield* select(context, Property, object));
+    else if (!lacksProperty(context, object, Property)) values.push(yield* select(context, Property, object));
   if (Property !== null && values.length === 0) {
     if (input?.length) yield* fail(createError('noProperty', { name: Property }));
     return;
@@ -63,7 +68,7 @@ function* measureObjects({ context, args, input, fail }: CmdletCall): Task {
   yield* emit(context, createObject('GenericMeasureInfo', result));
 }
 
-function getMembers({ world, args, input }: CmdletCall): PipelineData {
+function getMembers({ world, context, args, input }: CmdletCall): PipelineData {
   const samples = new Map((input ?? []).map((value) => [getTypeName(value), value]));
   if (samples.size === 0) throw createError('noObject');
   const [kind = 'All'] = args.MemberType ?? [];
@@ -72,13 +77,15 @@ function getMembers({ world, args, input }: CmdletCall): PipelineData {
       createObject('MemberDefinition', { TypeName, Name, MemberType }, { text: Name });
     const properties = getProperties(world, value)
       .list()
-      .map(([name]) => describe(String(name), TypeName === CUSTOM_OBJECT ? 'NoteProperty' : 'Property'));
+      .map(([name]) => describe(name, TypeName === CUSTOM_OBJECT ? 'NoteProperty' : 'Property'));
     const methods = Object.keys(getMethods(value)).map((name) => describe(name, 'Method'));
     return [/^(All|Method)/.test(kind) ? methods : [], kind.startsWith('Method') ? [] : properties].flatMap(
       (list) => list.toSorted((a, b) => compare(a, b)),
     );
   });
-  return { objects: members };
+  const isWanted = (member: Value) =>
+    args.Name?.some((name) => isLike(toText(member), name, context.runtime)) ?? true;
+  return { objects: members.filter(isWanted) };
 }
 
 function newObject({ args, values }: CmdletCall): PipelineData {
@@ -88,12 +95,17 @@ function newObject({ args, values }: CmdletCall): PipelineData {
   return { objects: [convertTo(CUSTOM_OBJECT, convertTo('hashtable', values.Property ?? new PsHash()))] };
 }
 
+/** With two positional values and no member type, they are the name and value of a note property. */
 function addMember({ args, values, input }: CmdletCall): PipelineData {
-  const name = requireValue(args, 'Name');
+  const [type = 'NoteProperty'] = args.MemberType ?? [];
+  const isShort = !sameName(type, 'NoteProperty');
+  if (isShort && (values.Value !== undefined || /(?:Property|Method|Set)$/i.test(type)))
+    throw notSimulated(`Add-Member ${type}`);
+  const [name, value] = isShort ? [type, values.Name] : [toText(values.Name ?? null), values.Value];
   for (const object of input ?? []) {
     if (!isKind(object, 'object')) throw notSimulated(`Add-Member (${getTypeName(object)})`);
     if (object.get(name) !== undefined && !args.Force) throw createError('duplicateKey', { name });
-    object.set(name, values.Value ?? null);
+    object.set(name, value ?? null);
   }
   return { objects: args.PassThru ? (input ?? []) : [] };
 }
@@ -106,9 +118,10 @@ export const summaryCmdlets: readonly CmdletSpec[] = [
     parameters: [
       propertyParameter,
       { name: 'NoElement', type: 'switch' },
-      { name: 'AsHashTable', type: 'switch' },
+      { name: 'AsHashTable', type: 'switch', aliases: ['aht'] },
+      { name: 'AsString', type: 'switch' },
     ],
-    omittedParameters: ['AsString', 'CaseSensitive'],
+    omittedParameters: ['CaseSensitive', 'Culture'],
     examples: ['Get-ClusterGroup | Group-Object OwnerNode'],
     run: groupObjects,
   },
@@ -132,6 +145,7 @@ export const summaryCmdlets: readonly CmdletSpec[] = [
     name: 'Get-Member',
     aliases: ['gm'],
     parameters: [
+      { name: 'Name', type: 'list', isPositional: true },
       {
         name: 'MemberType',
         type: 'string',
@@ -139,7 +153,7 @@ export const summaryCmdlets: readonly CmdletSpec[] = [
         choices: ['All', 'Method', 'Methods', 'Property', 'Properties', 'NoteProperty'],
       },
     ],
-    omittedParameters: ['Name', 'Static', 'Force'],
+    omittedParameters: ['Static', 'Force', 'View'],
     examples: ['Get-ClusterNode | Get-Member'],
     read: getMembers,
   },
@@ -150,6 +164,7 @@ export const summaryCmdlets: readonly CmdletSpec[] = [
       { name: 'Property', type: 'any' },
     ],
     omittedParameters: ['ArgumentList', 'ComObject'],
+    omittedPosition: 'ArgumentList',
     worksWithoutCluster: true,
     examples: ["New-Object PSObject -Property @{ Node = 'NODE1' }"],
     read: newObject,
@@ -163,9 +178,9 @@ export const summaryCmdlets: readonly CmdletSpec[] = [
         type: 'string',
         isPositional: true,
         aliases: ['Type'],
-        choices: ['NoteProperty'],
+        suggest: () => ['NoteProperty'],
       },
-      { name: 'Name', type: 'string', isPositional: true, isRequired: true, aliases: ['NotePropertyName'] },
+      { name: 'Name', type: 'any', isPositional: true, isRequired: true, aliases: ['NotePropertyName'] },
       { name: 'Value', type: 'any', isPositional: true, aliases: ['NotePropertyValue'] },
       { name: 'PassThru', type: 'switch' },
       { name: 'Force', type: 'switch' },

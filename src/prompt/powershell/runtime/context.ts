@@ -2,7 +2,15 @@ import type { ProgramContext } from '../../prompt-types.ts';
 import { describeError, formatError, type ScriptError } from '../messages.ts';
 import type { Block, Expression, Statement } from '../syntax/ast.ts';
 import { toText } from '../values/convert.ts';
-import { createObject, getSize, isKind, type PsObject, type Value } from '../values/values.ts';
+import {
+  createObject,
+  emptyElements,
+  getSize,
+  isKind,
+  type PsObject,
+  toList,
+  type Value,
+} from '../values/values.ts';
 import type { Runtime, Task, Work } from './runtime.ts';
 import type { Scope } from './scope.ts';
 
@@ -20,6 +28,8 @@ export interface Stage {
   readonly begin?: () => Work;
   readonly process: Sink;
   readonly end?: () => Work;
+  /** Whether the command needs no more input, so that the commands before it stop. */
+  readonly isSatisfied?: () => boolean;
 }
 
 /** The points at which the interpreter is recursive. */
@@ -42,6 +52,8 @@ export interface Context {
   readonly item: { value: Value };
   /** Whether `out` is the window, so that a program's output needs no conversion. */
   readonly isDisplayed: boolean;
+  /** Whether `out` is a command that would receive objects as formatted text, such as `findstr`. */
+  readonly isReadAsText?: boolean;
   /** Whether a `try` block is running. */
   readonly isGuarded?: boolean;
   /** Whether this is the input's last statement. A test scenario does not wait for its last operation. */
@@ -60,7 +72,12 @@ export function toProgramContext({ runtime: { context }, remote }: Context): Pro
     : { ...context, at: { ...context.at, node: remote.node, cwd: 'C:\\' } };
 }
 
-export const redirectTo = (context: Context, out: Sink): Context => ({ ...context, out, isDisplayed: false });
+export const redirectTo = (context: Context, out: Sink): Context => ({
+  ...context,
+  out,
+  isDisplayed: false,
+  isReadAsText: false,
+});
 
 /** Returns a sink that adds to a list. */
 export function createCollector({ runtime }: Context, values: Value[]): Sink {
@@ -81,7 +98,8 @@ export function* collect(context: Context, run: (context: Context) => Work): Tas
 
 /** Writes a value to the output. An array is written one element at a time. */
 export function* emit({ runtime, scope, out }: Context, value: Value): Task {
-  for (const item of Array.isArray(value) ? [...value] : [value]) {
+  const empty = emptyElements.get(toList(value));
+  for (const item of toList(value).filter((_, index) => !empty?.has(index))) {
     yield* runtime.step(scope);
     yield* out(item);
   }
@@ -89,7 +107,8 @@ export function* emit({ runtime, scope, out }: Context, value: Value): Task {
 
 /** Leaves a loop, function or script. It is thrown, but is not an `Error`, whose stack trace would be slow. */
 export class Jump {
-  readonly keyword: 'return' | 'exit' | 'break' | 'continue';
+  /** With `stop`, `Select-Object -First` ends the commands before it. */
+  readonly keyword: 'return' | 'exit' | 'break' | 'continue' | 'stop';
 
   constructor(keyword: Jump['keyword']) {
     this.keyword = keyword;

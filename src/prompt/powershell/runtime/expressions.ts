@@ -3,10 +3,27 @@ import { createError, createFatalError, notSimulated } from '../messages.ts';
 import { toChangeResponse } from '../operations.ts';
 import type { Expression, MemberExpression } from '../syntax/ast.ts';
 import { convertTo, joinTexts, toBoolean, toInteger, toNumber, toText } from '../values/convert.ts';
-import { callMethod, readIndex, readProperty, toKey } from '../values/members.ts';
+import {
+  addEntry,
+  callMethod,
+  findIndexedKey,
+  findProperty,
+  readIndex,
+  readMember,
+  toKey,
+} from '../values/members.ts';
 import { applyOperator, applyUnaryOperator } from '../values/operators.ts';
 import { callStaticMethod, readStaticProperty } from '../values/static-members.ts';
-import { CUSTOM_OBJECT, fromList, getSize, isKind, PsHash, toList, type Value } from '../values/values.ts';
+import {
+  CUSTOM_OBJECT,
+  emptyElements,
+  fromList,
+  getSize,
+  isKind,
+  PsHash,
+  toList,
+  type Value,
+} from '../values/values.ts';
 import { type Context, collect, runWithItem, toProgramContext } from './context.ts';
 import type { Task } from './runtime.ts';
 import { hasNoOutput, readVariable, writeVariable } from './variables.ts';
@@ -57,7 +74,8 @@ function* mapElements(context: Context, target: Value, name: string, args: reado
 /** Returns undefined for a method that has no output. */
 export function* evaluateMember(context: Context, node: MemberExpression): Task<Value | undefined> {
   const target = yield* evaluate(context, node.target);
-  const name = toText(yield* evaluate(context, node.name));
+  const key = yield* evaluate(context, node.name);
+  const name = toText(key);
   const args = node.args && (yield* evaluateAll(context, node.args));
   if (args !== undefined && /^(?:where|foreach)$/i.test(name))
     return yield* mapElements(context, target, name, args);
@@ -65,16 +83,27 @@ export function* evaluateMember(context: Context, node: MemberExpression): Task<
   if (!isCheap) spendOn(context, target, ...(args ?? []));
   context.runtime.spend(5);
   if (!node.isStatic)
-    return args ? callMethod(target, name, args) : readProperty(context.runtime.context.world, target, name);
+    return args ? callMethod(target, name, args) : readMember(context.runtime.context.world, target, key);
   if (!isKind(target, 'type')) throw notSimulated(`::${name}`);
   return args
     ? callStaticMethod(target.name, name, args)
     : readStaticProperty(toProgramContext(context), target.name, name);
 }
 
-/** Returns undefined for a command without output, and for a variable to which such a command was assigned. */
+function* evaluateIndex(
+  context: Context,
+  node: Extract<Expression, { kind: 'index' }>,
+): Task<Value | undefined> {
+  const [value = null, key = null] = yield* evaluateAll(context, [node.target, node.index]);
+  // An ordered table is searched for a position.
+  spendOn(context, key, isKind(value, 'hash') && value.isOrdered ? value : null);
+  return readIndex(value, key);
+}
+
+/** Returns undefined for a command without output, and for a variable, property or element that holds its result. */
 export function* evaluateOperand(context: Context, node: Expression): Task<Value | undefined> {
   if (node.kind === 'member') return yield* descend(context, evaluateMember(context, node));
+  if (node.kind === 'index') return yield* descend(context, evaluateIndex(context, node));
   if (node.kind === 'group')
     return yield* descend(context, context.interpreter.evaluateOutput(context, node.statement));
   const value = yield* evaluate(context, node);
@@ -88,7 +117,9 @@ export function operate(context: Context, operator: string, left: Value, operand
   // A command without output adds no element to an array.
   const right = operand === undefined && operator === '+' && Array.isArray(left) ? [] : (operand ?? null);
   spendOn(context, left, right);
-  const result = applyOperator(operator, left, right, (groups) => context.scope.set('Matches', groups));
+  const result = applyOperator(operator, left, right, context.runtime.spend, (groups) =>
+    context.scope.set('Matches', groups),
+  );
   spendOn(context, result);
   return result;
 }
@@ -112,14 +143,22 @@ const evaluators: Evaluators = {
       '',
     );
   },
-  array: (context, { items }) => evaluateAll(context, items),
+  *array(context, { items }) {
+    const outputs: (Value | undefined)[] = [];
+    for (const item of items) outputs.push(yield* evaluateOperand(context, item));
+    const values = outputs.map((output) => output ?? null);
+    const empty = outputs.flatMap((output, index) => (output === undefined ? index : []));
+    if (empty.length > 0) emptyElements.set(values, new Set(empty));
+    return values;
+  },
   *hash(context, { entries }) {
     const hash = new PsHash();
-    for (const [name, statement] of entries) {
-      const key = toKey(yield* evaluate(context, name));
-      if (hash.get(key) !== undefined) throw createError('duplicateKey', { name: key });
-      hash.set(key, (yield* context.interpreter.evaluateOutput(context, statement)) ?? null);
-    }
+    for (const [name, statement] of entries)
+      addEntry(
+        hash,
+        yield* evaluate(context, name),
+        yield* context.interpreter.evaluateOutput(context, statement),
+      );
     return hash;
   },
   *group(context, { statement }) {
@@ -134,10 +173,8 @@ const evaluators: Evaluators = {
   *member(context, node) {
     return (yield* evaluateMember(context, node)) ?? null;
   },
-  *index(context, { target, index }) {
-    const [value = null, key = null] = yield* evaluateAll(context, [target, index]);
-    spendOn(context, key);
-    return readIndex(value, key);
+  *index(context, node) {
+    return (yield* evaluateIndex(context, node)) ?? null;
   },
   *cast(context, { type, operand }) {
     const value = yield* evaluate(context, operand);
@@ -172,17 +209,17 @@ export function* evaluate(context: Context, node: Expression): Task<Value> {
   return yield* descend(context, evaluators[node.kind](context, node as never));
 }
 
-/** Assigns a property. Unlike PowerShell, it assigns that of every cluster object in an array. */
-function* assignProperty(context: Context, target: Value, name: string, value: Value): Task {
-  if (isKind(target, 'hash')) return target.set(name, value);
-  if (isKind(target, 'object') && target.type === CUSTOM_OBJECT && target.get(name) !== undefined)
-    return target.set(name, value);
-  const operations = toList(target).map((object) => {
-    if (!isKind(object, 'object') || object.traits.toCommand === undefined)
-      throw createError(object === null ? 'noObject' : 'readOnly');
-    readProperty(context.runtime.context.world, object, name);
-    return { command: object.traits.toCommand(String(object.findKey(name)), value) };
-  });
+/** An array passes the reading of a property on to its elements, but not an assignment. */
+function* assignProperty(context: Context, target: Value, key: Value, value: Value): Task {
+  if (isKind(target, 'hash')) return target.set(toKey(key), value);
+  const name = toText(key);
+  if (target === null) throw createError('noObject');
+  if (Array.isArray(target)) throw createError('arrayAssignment', { name });
+  if (findProperty(context.runtime.context.world, target, name) === undefined)
+    throw createError('noProperty', { name });
+  if (isKind(target, 'object') && target.type === CUSTOM_OBJECT) return target.set(name, value);
+  if (!isKind(target, 'object') || target.traits.toCommand === undefined) throw createFatalError('readOnly');
+  const operations = [{ command: target.traits.toCommand(target.findKey(name) ?? name, value) }];
   const program = toProgramContext(context);
   const { response, listErrors } = toChangeResponse(program, { operations }, true);
   const { output } = yield* context.runtime.perform(createPlan(program, response));
@@ -191,10 +228,16 @@ function* assignProperty(context: Context, target: Value, name: string, value: V
 }
 
 function assignElement(target: Value, key: Value, value: Value): void {
-  if (isKind(target, 'hash')) target.set(toKey(key), value);
-  else if (!Array.isArray(target)) throw createError(target === null ? 'nullIndex' : 'readOnly');
+  if (isKind(target, 'hash')) {
+    const found = findIndexedKey(target, key);
+    if (found === undefined) throw createError('outOfRange');
+    target.set(found, value);
+  } else if (!Array.isArray(target)) throw createError(target === null ? 'nullIndex' : 'notAssignable');
   else if (target.at(toInteger(key)) === undefined) throw createError('outOfRange');
-  else target.splice(toInteger(key), 1, value);
+  else {
+    target.splice(toInteger(key), 1, value);
+    emptyElements.get(target)?.delete((toInteger(key) + target.length) % target.length);
+  }
 }
 
 export function* assign(context: Context, node: Expression, output: Value | undefined): Task {
@@ -214,6 +257,6 @@ export function* assign(context: Context, node: Expression, output: Value | unde
     assignElement(yield* evaluate(context, node.target), yield* evaluate(context, node.index), value);
   else if (node.kind === 'member' && !node.isStatic) {
     const target = yield* evaluate(context, node.target);
-    yield* assignProperty(context, target, toText(yield* evaluate(context, node.name)), value);
-  } else throw createError('readOnly');
+    yield* assignProperty(context, target, yield* evaluate(context, node.name), value);
+  } else throw createError('notAssignable');
 }

@@ -34,16 +34,14 @@ const commonParameters: readonly DeclaredParameter[] = [
   { name: 'Verbose', type: 'switch' },
 ];
 
-const validators = new Map<string, (value: Value, limits: Value[]) => boolean>([
-  ['validateset', (value, choices) => toBoolean(applyOperator('in', value, choices))],
+type Holds = (operator: string, left: Value, right: Value) => boolean;
+
+const validators = new Map<string, (value: Value, limits: Value[], holds: Holds) => boolean>([
+  ['validateset', (value, choices, holds) => holds('in', value, choices)],
   ['validatenotnull', (value) => value !== null],
   ['validatenotnullorempty', (value) => toText(value) !== ''],
-  ['validatepattern', (value, [pattern = '']) => toBoolean(applyOperator('match', value, pattern))],
-  [
-    'validaterange',
-    (value, [min = 0, max = 0]) =>
-      toBoolean(applyOperator('le', min, value)) && toBoolean(applyOperator('ge', max, value)),
-  ],
+  ['validatepattern', (value, [pattern = ''], holds) => holds('match', value, pattern)],
+  ['validaterange', (value, [min = 0, max = 0], holds) => holds('le', min, value) && holds('ge', max, value)],
 ]);
 
 function* declare(context: Context, node: ParameterNode): Task<DeclaredParameter> {
@@ -51,11 +49,12 @@ function* declare(context: Context, node: ParameterNode): Task<DeclaredParameter
   const options: string[] = [];
   const checks: ((value: Value) => boolean)[] = [];
   const scripts: Value[] = [];
+  const holds: Holds = (...operation) => toBoolean(applyOperator(...operation, context.runtime.spend));
   let position = Number.MAX_SAFE_INTEGER;
   for (const attribute of node.attributes) {
     const values = toList(yield* evaluate(context, { kind: 'array', items: attribute.values }));
     const validate = validators.get(attribute.name);
-    if (validate !== undefined) checks.push((value) => validate(value, [...values]));
+    if (validate !== undefined) checks.push((value) => validate(value, [...values], holds));
     else if (attribute.name === 'validatescript') scripts.push(...values);
     else if (attribute.name === 'alias') aliases.push(...values.map((value) => toText(value)));
     else if (!/^(?:parameter|allow\w+)$/.test(attribute.name)) throw notSimulated(`[${attribute.name}()]`);

@@ -22,13 +22,15 @@ import {
   type Context,
   createCollector,
   emit,
+  Jump,
   redirectTo,
+  type Sink,
   type Stage,
   toProgramContext,
 } from './context.ts';
 import { evaluate, evaluateOperand } from './expressions.ts';
 import { createBlockStage } from './functions.ts';
-import type { Task } from './runtime.ts';
+import type { Task, Work } from './runtime.ts';
 
 function* evaluateArguments(context: Context, nodes: readonly ArgumentNode[]): Task<readonly Argument[]> {
   const args: Argument[][] = [];
@@ -36,7 +38,7 @@ function* evaluateArguments(context: Context, nodes: readonly ArgumentNode[]): T
     const value = expression && (yield* evaluate(context, expression));
     if (!isSplat) args.push([{ ...(name !== undefined && { name }), ...(value !== undefined && { value }) }]);
     else if (isKind(value, 'hash'))
-      args.push(value.list().map(([key, one]) => ({ name: String(key), value: one })));
+      args.push(value.list().map(([key, one]) => ({ name: toText(key), value: one })));
     else args.push(toList(value ?? []).map((one) => ({ value: one })));
   }
   return args.flat();
@@ -101,9 +103,7 @@ function* runSource(context: Context, source: Expression): Task {
   const value = yield* evaluateOperand(context, source);
   const isVoid =
     source.kind === 'increment' || (source.kind === 'cast' && normalizeType(source.type) === 'void');
-  // A null property or element can be the result of a command without output, which must not become input.
-  if (value !== undefined && !isVoid && (value !== null || source.kind === 'variable'))
-    yield* emit(context, value);
+  if (value !== undefined && !isVoid) yield* emit(context, value);
 }
 
 function* nameErrors<T>(source: Value, task: Task<T>): Task<T> {
@@ -116,34 +116,73 @@ function* nameErrors<T>(source: Value, task: Task<T>): Task<T> {
   }
 }
 
+/** A command in a pipeline. Throwing `stop` ends the commands before it. */
+interface RunningStage extends Stage {
+  readonly close: () => Task;
+  readonly stop: Jump;
+}
+
+function toSink({ process, isSatisfied, stop }: RunningStage, hasInput: boolean): Sink {
+  if (isSatisfied === undefined || !hasInput) return process;
+  return function* (value) {
+    yield* process(value);
+    if (isSatisfied()) throw stop;
+  };
+}
+
+/** Runs the parts of a pipeline in order. A command that is stopped skips its remaining parts. */
+function* runStages(stages: readonly RunningStage[], feed: Work): Task {
+  let first = -1;
+  function* runUntilStopped(work: Work): Task {
+    try {
+      yield* work;
+    } catch (error) {
+      first = stages.findIndex(({ stop }) => stop === error);
+      if (first < 0) throw error;
+    }
+  }
+  for (const [index, stage] of stages.entries())
+    if (index >= first) yield* runUntilStopped(stage.begin?.() ?? []);
+  if (first < 0) yield* runUntilStopped(feed);
+  for (const [index, stage] of stages.entries()) {
+    if (index >= first) yield* runUntilStopped(stage.end?.() ?? []);
+    yield* stage.close();
+  }
+}
+
 /** Resolves every command before it runs any, so that a mistake at the end prevents a change at the start. */
 export function* runPipeline(context: Context, { source, sourceRedirections, commands }: Pipeline): Task {
   if (source !== undefined && commands.length + sourceRedirections.length === 0)
     return yield* runSource(context, source);
   const { runtime, scope } = context;
   const { errorCount } = runtime;
-  const stages: (Stage & { readonly close: () => Task })[] = [];
+  const stages: RunningStage[] = [];
   let downstream = context;
   for (const [index, command] of [...commands.entries()].toReversed()) {
     const name = yield* evaluate(context, command.name);
     const isProgram =
       typeof name === 'string' && !findCmdlet(name) && !scope.findFunction(name) && isProgramName(name);
     const { context: own, close } = yield* redirect(downstream, isProgram ? [] : command.redirections);
-    const stage = yield* nameErrors(name, toStage(own, command, name, index > 0 || source !== undefined));
-    stages.unshift({ ...stage, close });
-    const changes = typeof name === 'string' && 'change' in (findCmdlet(name) ?? {});
-    downstream = { ...redirectTo(downstream, stage.process), isLast: downstream.isLast === true && !changes };
+    const hasInput = index > 0 || source !== undefined;
+    const stage = {
+      ...(yield* nameErrors(name, toStage(own, command, name, hasInput))),
+      close,
+      stop: new Jump('stop'),
+    };
+    stages.unshift(stage);
+    const cmdlet = typeof name === 'string' ? findCmdlet(name) : undefined;
+    downstream = {
+      ...redirectTo(downstream, toSink(stage, hasInput)),
+      isLast: downstream.isLast === true && !(cmdlet && 'change' in cmdlet),
+      isReadAsText: isProgram || cmdlet?.name.startsWith('Out-') === true,
+    };
   }
-  for (const stage of stages) yield* stage.begin?.() ?? [];
-  if (source === undefined) yield* downstream.out(null);
-  else {
+  function* feed(): Task {
+    if (source === undefined) return void (yield* downstream.out(null));
     const { context: own, close } = yield* redirect(downstream, sourceRedirections);
     yield* runSource(own, source);
     yield* close();
   }
-  for (const stage of stages) {
-    yield* stage.end?.() ?? [];
-    yield* stage.close();
-  }
+  yield* runStages(stages, feed());
   scope.global.set('?', runtime.errorCount === errorCount);
 }

@@ -18,10 +18,10 @@ export function copyValue(runtime: Runtime, value: Value, depth = 0): Value {
   runtime.spend(getSize(value) / 10);
   const copy = (item: Value) => copyValue(runtime, item, depth + 1);
   if (Array.isArray(value)) return value.map(copy);
-  if (value.kind === 'object') value.refresh(runtime.context.world);
-  const isContainer = value.kind === 'hash' || value.type === CUSTOM_OBJECT;
-  const entries = value.list().map(([key, item]) => [key, copy(isContainer ? item : flatten(item))] as const);
-  if (value.kind === 'hash') return new PsHash(entries);
+  if (value.kind === 'hash') return new PsHash(value.list().map(([key, item]) => [key, copy(item)]));
+  value.refresh(runtime.context.world);
+  const isCustom = value.type === CUSTOM_OBJECT;
+  const entries = value.list().map(([key, item]) => [key, copy(isCustom ? item : flatten(item))] as const);
   const { reread, toCommand, ...traits } = value.traits;
   return new PsObject(value.type, entries, traits);
 }

@@ -9,7 +9,7 @@ import type {
   PromptOutputItem,
   PromptOutputText,
 } from '../../prompt-types.ts';
-import { formatValues } from '../formatting.ts';
+import { formatValues, type OpenTable, toLineFeeds } from '../formatting.ts';
 import { createFatalError } from '../messages.ts';
 import { getSize, measureMemory, type Value } from '../values/values.ts';
 import type { Scope } from './scope.ts';
@@ -22,6 +22,8 @@ export type Work = Iterable<CommandLinePlan, unknown, undefined>;
 /** A script takes one simulated second for this many steps, so that a loop sees time pass and can be interrupted. */
 const STEPS_PER_SECOND = 20_000;
 const MAX_STEPS = 8_000_000;
+/** Each second of waiting takes this many steps off the count, so that a loop can poll for the whole duration. */
+const STEPS_REFUNDED_PER_SECOND = 2_500;
 const MAX_MEMORY_WORDS = 3_000_000;
 const MAX_OUTPUT_LINES = 25_000;
 const MAX_DURATION_MS = hours(24);
@@ -46,6 +48,9 @@ export class Runtime {
   private isLineOpen = false;
   private steps = 0;
   private stepsAtPause = 0;
+  private refundedSteps = 0;
+  /** The latest table, which further objects continue even after a wait. */
+  private readonly table: OpenTable = {};
 
   constructor(context: ProgramContext) {
     this.context = context;
@@ -79,15 +84,19 @@ export class Runtime {
   }
 
   print(...output: readonly PromptOutputItem[]): void {
-    const items = [...formatValues(this.context, this.unformatted.splice(0)), ...output];
+    const items = [
+      ...formatValues(this.context, this.unformatted.splice(0), undefined, this.table),
+      ...output,
+    ];
     for (const item of items) this.printed.push(item);
     if (items.length > 0) this.isLineOpen = false;
   }
 
   /** Prints a script's own text. The next text continues its line if `keepsLineOpen` is set. */
-  write(line: PromptOutputText, keepsLineOpen = false): void {
-    this.countLines(line.kind === 'raw' ? 1 + line.text.length / 800 : 1);
+  write(text: PromptOutputText, keepsLineOpen = false): void {
+    this.countLines(text.kind === 'raw' ? 1 + text.text.length / 800 : 1);
     this.print();
+    const line = text.kind === 'raw' ? { ...text, text: toLineFeeds(text.text) } : text;
     const start = this.isLineOpen && line.kind === 'raw' ? this.printed.pop() : undefined;
     this.print(
       start?.kind === 'raw' && line.kind === 'raw' ? { ...line, text: start.text + line.text } : line,
@@ -128,6 +137,14 @@ export class Runtime {
 
   /** Waits in simulated time. Returns whether the condition was met before the time was up. */
   *wait(spanMs: number, isDone: (world: World) => boolean = () => false): Task<boolean> {
+    const { now } = this.context.world;
+    yield* this.pause(spanMs, isDone);
+    const refund = ((this.context.world.now - now) / seconds(1)) * STEPS_REFUNDED_PER_SECOND;
+    this.refundedSteps = Math.min(this.steps, this.refundedSteps + refund);
+    return isDone(this.context.world);
+  }
+
+  private *pause(spanMs: number, isDone: (world: World) => boolean = () => false): Task {
     const until = this.context.world.now + spanMs;
     if (until - this.startedAt > MAX_DURATION_MS) throw createFatalError('tooSlow');
     const waitFor = {
@@ -136,7 +153,6 @@ export class Runtime {
       isSleep: true,
     };
     if (spanMs > 0) yield* this.perform(createPlan(this.context, { waitFor, isChained: true }));
-    return isDone(this.context.world);
   }
 
   /** Reads a line from the keyboard. */
@@ -154,10 +170,11 @@ export class Runtime {
     return answer;
   }
 
-  spend(steps: number): void {
+  readonly spend = (steps: number): void => {
     this.steps += steps;
-    if (this.steps > MAX_STEPS) throw createFatalError('tooManySteps');
-  }
+    if (this.steps - this.refundedSteps > MAX_STEPS)
+      throw createFatalError(this.refundedSteps > 0 ? 'tooBusy' : 'tooManySteps');
+  };
 
   /** Counts a statement, a pass of a loop or a piped value, and lets a second pass if the script has used up the current one. */
   step(scope: Scope): Work {
@@ -167,7 +184,7 @@ export class Runtime {
     const words = measureMemory(scope.listValues());
     this.checkMemory(words);
     this.spend(words / 200);
-    return this.wait(seconds(1));
+    return this.pause(seconds(1));
   }
 
   checkMemory(words: number): void {

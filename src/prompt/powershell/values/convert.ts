@@ -7,6 +7,7 @@ import {
   getTypeName,
   isKind,
   listTypes,
+  type PsHash,
   PsObject,
   toList,
   type Value,
@@ -122,6 +123,12 @@ function toGrowingList(value: Value, type: 'ArrayList' | 'List'): Value {
   return list;
 }
 
+const toCustomObject = (hash: PsHash): PsObject =>
+  new PsObject(
+    CUSTOM_OBJECT,
+    hash.list().map(([key, value]) => [toText(key), hash.hasNoOutput(key) ? undefined : value]),
+  );
+
 const converters = new Map<string, (value: Value) => Value>(
   Object.entries({
     string: (value: Value) => toText(value),
@@ -135,10 +142,12 @@ const converters = new Map<string, (value: Value) => Value>(
     list: (value: Value) => toGrowingList(value, 'List'),
     datetime: (value: Value) => (isKind(value, 'date') ? value : parseDate(toText(value))),
     hashtable: requireType('Hashtable'),
-    ordered: requireType('Hashtable'),
+    ordered(value: Value) {
+      if (!isKind(value, 'hash')) throw conversionError(value, 'OrderedDictionary');
+      return Object.assign(value, { isOrdered: true });
+    },
     scriptblock: requireType('ScriptBlock'),
-    pscustomobject: (value: Value) =>
-      isKind(value, 'hash') ? new PsObject(CUSTOM_OBJECT, value.list()) : value,
+    pscustomobject: (value: Value) => (isKind(value, 'hash') ? toCustomObject(value) : value),
     psobject: (value: Value) => value,
     object: (value: Value) => value,
     void: () => null,

@@ -1,44 +1,67 @@
 import type { World } from '#domain';
 import { createError, createFatalError, notSimulated } from '../messages.ts';
-import { joinTexts, toInteger, toNumber, toText } from './convert.ts';
+import { isSpace } from '../regex/characters.ts';
+import { conversionError, joinTexts, toInteger, toNumber, toText, tryNumber } from './convert.ts';
 import { createDate, formatDate, splitDate, splitSpan, unitsMs } from './dates.ts';
 import { formatValue } from './format-strings.ts';
 import { findByName } from './names.ts';
-import { applyOperator } from './operators.ts';
+import { subtract } from './operators.ts';
+import { mayHaveMember } from './real-members.ts';
 import {
   CUSTOM_OBJECT,
   checkLength,
   createObject,
+  emptyElements,
   fromList,
   getTypeName,
+  isDictionary,
   isKind,
   listTypes,
   type PsDate,
   PsHash,
+  type PsObject,
   toList,
   type Value,
 } from './values.ts';
 
-/** A method that returns undefined has no output. Its JavaScript parameters are the most that it accepts. */
-export type Method = (first?: Value, second?: Value) => Value | undefined;
+/** A method and the numbers of arguments that it accepts. If it returns undefined, it has no output. */
+export type Method = readonly [min: number, max: number, call: (...args: Value[]) => Value | undefined];
 type Methods = Readonly<Record<string, Method>>;
 
 const text = (value: Value = null): string => toText(value);
 
-function trim(self: string, characters: Value | undefined, ends: 'start' | 'end' | 'both'): string {
-  const set = new Set(characters === undefined ? ' \t\r\n' : toList(characters).map(text).join(''));
+/** The default for `Trim` and `Split` is all of Unicode's white space. */
+function toCharacterTest(characters: readonly Value[]): (character: string) => boolean {
+  const set = new Set(characters.flat().map(text).join(''));
+  return (character) => (set.size === 0 ? isSpace(character.charCodeAt(0)) : set.has(character));
+}
+
+function trim(self: string, characters: readonly Value[], ends: 'start' | 'end' | 'both'): string {
+  const isTrimmed = toCharacterTest(characters);
   let [from, to] = [0, self.length];
-  while (ends !== 'end' && from < to && set.has(self.charAt(from))) from += 1;
-  while (ends !== 'start' && from < to && set.has(self.charAt(to - 1))) to -= 1;
+  while (ends !== 'end' && from < to && isTrimmed(self.charAt(from))) from += 1;
+  while (ends !== 'start' && from < to && isTrimmed(self.charAt(to - 1))) to -= 1;
   return self.slice(from, to);
 }
 
 /** In .NET Framework, each character of the argument is a separator. */
-function splitAtCharacters(self: string, separators: Value | undefined): Value {
-  const set = new Set(separators === undefined ? ' \t\r\n' : toList(separators).map(text).join(''));
+function splitAtCharacters(self: string, separators: readonly Value[]): string[] {
+  const isSeparator = toCharacterTest(separators);
   const pieces = [''];
-  for (const character of self) pieces.push(set.has(character) ? '' : `${pieces.pop()}${character}`);
+  for (const character of self) pieces.push(isSeparator(character) ? '' : `${pieces.pop()}${character}`);
   return pieces;
+}
+
+function indexOf(self: string, part: Value, start: Value = 0): number {
+  if (tryNumber(start) === null) throw notSimulated(`IndexOf(${toText(start, true)})`);
+  const from = toInteger(start);
+  if (from < 0 || from > self.length) throw createError('outOfRange');
+  return self.indexOf(text(part), from);
+}
+
+function pad(self: string, side: 'padStart' | 'padEnd', width: Value, filler: Value = ' '): string {
+  if (text(filler).length !== 1) throw conversionError(filler, 'Char');
+  return self[side](checkLength(toInteger(width, 0)), text(filler));
 }
 
 function substring(self: string, start: Value = null, length?: Value): string {
@@ -48,44 +71,50 @@ function substring(self: string, start: Value = null, length?: Value): string {
   return self.slice(from, to);
 }
 
+function replaceText(self: string, old: string, replacement: string): string {
+  if (old === '') throw createError('outOfRange');
+  return joinTexts(self.split(old), replacement);
+}
+
+/** .NET maps each character to one other, so ß does not become SS. */
+const changeCase = (self: string, change: 'toLowerCase' | 'toUpperCase'): string =>
+  [...self].map((one) => (one[change]().length === one.length ? one[change]() : one)).join('');
+
 const getStringMethods = (self: string): Methods => ({
-  Contains: (part) => self.includes(text(part)),
-  EndsWith: (part) => self.endsWith(text(part)),
-  Equals: (other) => self === other,
-  IndexOf: (part, start) => self.indexOf(text(part), toInteger(start ?? 0)),
-  LastIndexOf: (part) => self.lastIndexOf(text(part)),
-  PadLeft: (width, filler) => self.padStart(checkLength(toInteger(width ?? 0)), text(filler ?? ' ')),
-  PadRight: (width, filler) => self.padEnd(checkLength(toInteger(width ?? 0)), text(filler ?? ' ')),
-  Replace(old, replacement) {
-    if (text(old) === '') throw createError('outOfRange');
-    return joinTexts(self.split(text(old)), text(replacement));
-  },
-  Split: (separators) => splitAtCharacters(self, separators),
-  StartsWith: (part) => self.startsWith(text(part)),
-  Substring: (start, length) => substring(self, start, length),
-  ToCharArray: () => [...self],
-  ToLower: () => self.toLowerCase(),
-  ToUpper: () => self.toUpperCase(),
-  Trim: (characters) => trim(self, characters, 'both'),
-  TrimEnd: (characters) => trim(self, characters, 'end'),
-  TrimStart: (characters) => trim(self, characters, 'start'),
+  Contains: [1, 1, (part) => self.includes(text(part))],
+  EndsWith: [1, 1, (part) => self.endsWith(text(part))],
+  Equals: [1, 1, (other) => self === other],
+  IndexOf: [1, 2, (part, start) => indexOf(self, part, start)],
+  LastIndexOf: [1, 1, (part) => self.lastIndexOf(text(part))],
+  PadLeft: [1, 2, (width, filler) => pad(self, 'padStart', width, filler)],
+  PadRight: [1, 2, (width, filler) => pad(self, 'padEnd', width, filler)],
+  Replace: [2, 2, (old, replacement) => replaceText(self, text(old), text(replacement))],
+  Split: [0, 1, (...separators) => splitAtCharacters(self, separators)],
+  StartsWith: [1, 1, (part) => self.startsWith(text(part))],
+  Substring: [1, 2, (start, length) => substring(self, start, length)],
+  ToCharArray: [0, 0, () => self.split('')],
+  ToLower: [0, 0, () => changeCase(self, 'toLowerCase')],
+  ToUpper: [0, 0, () => changeCase(self, 'toUpperCase')],
+  Trim: [0, Infinity, (...characters) => trim(self, characters, 'both')],
+  TrimEnd: [0, Infinity, (...characters) => trim(self, characters, 'end')],
+  TrimStart: [0, Infinity, (...characters) => trim(self, characters, 'start')],
 });
 
 const getDateMethods = (self: PsDate): Methods => ({
   ...Object.fromEntries(
-    Object.entries(unitsMs).map(([unit, ms]) => [
+    Object.entries(unitsMs).map(([unit, ms]): [string, Method] => [
       `Add${unit}`,
-      (count?: Value) => createDate(self.ms + ms * toNumber(count ?? 0)),
+      [1, 1, (count) => createDate(self.ms + ms * toNumber(count))],
     ]),
   ),
-  Subtract: (other) => applyOperator('-', self, other ?? null),
-  ToLongDateString: () => formatDate(self, 'D'),
-  ToLongTimeString: () => formatDate(self, 'T'),
-  ToShortDateString: () => formatDate(self, 'd'),
-  ToShortTimeString: () => formatDate(self, 't'),
+  Subtract: [1, 1, (other) => subtract(self, other)],
+  ToLongDateString: [0, 0, () => formatDate(self, 'D')],
+  ToLongTimeString: [0, 0, () => formatDate(self, 'T')],
+  ToShortDateString: [0, 0, () => formatDate(self, 'd')],
+  ToShortTimeString: [0, 0, () => formatDate(self, 't')],
 });
 
-const toEntry = ([key, value]: readonly [string | number, Value]) =>
+const toEntry = ([key, value]: readonly [Value, Value]) =>
   createObject(
     'DictionaryEntry',
     { Name: key, Key: key, Value: value },
@@ -94,20 +123,28 @@ const toEntry = ([key, value]: readonly [string | number, Value]) =>
 
 export const listEntries = (hash: PsHash): Value[] => hash.list().map(toEntry);
 
-export const toKey = (value: Value = null): string | number =>
-  typeof value === 'number' ? value : toText(value);
+export function toKey(value: Value): Value {
+  if (value === null) throw createError('nullKey');
+  return value;
+}
+
+/** Returns the key to which an index refers, or undefined for a position that does not exist. */
+export const findIndexedKey = (hash: PsHash, index: Value): Value | undefined =>
+  hash.isOrdered && typeof index === 'number' ? hash.list()[index]?.[0] : toKey(index);
+
+export function addEntry(hash: PsHash, key: Value, value: Value | undefined): undefined {
+  if (hash.get(toKey(key)) !== undefined) throw createError('duplicateKey', { name: toText(key) });
+  hash.set(key, value);
+}
 
 const getHashMethods = (self: PsHash): Methods => ({
-  Add(key, value) {
-    if (self.get(toKey(key)) !== undefined) throw createError('duplicateKey', { name: toKey(key) });
-    return void self.set(toKey(key), value ?? null);
-  },
-  Clone: () => new PsHash(self.list()),
-  Contains: (key) => self.get(toKey(key)) !== undefined,
-  ContainsKey: (key) => self.get(toKey(key)) !== undefined,
-  ContainsValue: (value) => self.list().some(([, one]) => one === value),
-  GetEnumerator: () => listEntries(self),
-  Remove: (key) => void self.delete(toKey(key)),
+  Add: [2, 2, (key, value) => addEntry(self, key, value)],
+  Clone: [0, 0, () => new PsHash(self.list())],
+  Contains: [1, 1, (key) => self.get(toKey(key)) !== undefined],
+  ContainsKey: [1, 1, (key) => self.get(toKey(key)) !== undefined],
+  ContainsValue: [1, 1, (value) => self.list().some(([, one]) => one === value)],
+  GetEnumerator: [0, 0, () => listEntries(self)],
+  Remove: [1, 1, (key) => void self.delete(toKey(key))],
 });
 
 function getArrayMethods(self: Value[]): Methods {
@@ -117,25 +154,29 @@ function getArrayMethods(self: Value[]): Methods {
     apply();
     return result;
   };
+  const add = (item: Value) =>
+    change(() => checkLength(self.push(item)), type === 'ArrayList' ? self.length : undefined);
+  const remove = (index: number) =>
+    change(() => index >= 0 && self.splice(index, 1), type === 'List' ? index >= 0 : undefined);
   return {
-    Add: (item) =>
-      change(() => checkLength(self.push(item ?? null)), type === 'ArrayList' ? self.length : undefined),
-    Contains: (item) => self.includes(item ?? null),
-    IndexOf: (item) => self.indexOf(item ?? null),
-    Remove(item) {
-      const index = self.indexOf(item ?? null);
-      return change(() => index >= 0 && self.splice(index, 1), type === 'List' ? index >= 0 : undefined);
-    },
+    Add: [1, 1, add],
+    Contains: [1, 1, (item) => self.includes(item)],
+    IndexOf: [1, 1, (item) => self.indexOf(item)],
+    Remove: [1, 1, (item) => remove(self.indexOf(item))],
   };
 }
 
+function getType(self: Value): Value {
+  if (getTypeName(self) === 'Exception') throw notSimulated('Exception.GetType()');
+  return createObject('RuntimeType', { Name: getTypeName(self) });
+}
+
 export function getMethods(self: Value): Methods {
+  const hasFormats =
+    typeof self === 'number' || (['date', 'span', 'enum'] as const).some((kind) => isKind(self, kind));
   const common: Methods = {
-    GetType() {
-      if (getTypeName(self) === 'Exception') throw notSimulated('Exception.GetType()');
-      return createObject('RuntimeType', { Name: getTypeName(self) });
-    },
-    ToString: (format) => formatValue(self, text(format)),
+    GetType: [0, 0, () => getType(self)],
+    ToString: [0, hasFormats ? 1 : 0, (format) => formatValue(self, text(format))],
   };
   if (typeof self === 'string') return { ...common, ...getStringMethods(self) };
   if (Array.isArray(self)) return { ...common, ...getArrayMethods(self) };
@@ -148,9 +189,9 @@ export function callWith(
   name: string,
   args: readonly Value[],
 ): Value | undefined {
-  if (method === undefined || args.length > method.length)
+  if (method === undefined || args.length < method[0] || args.length > method[1])
     throw createFatalError('method', { name, number: args.length });
-  return method(args[0], args[1]);
+  return method[2](...args);
 }
 
 /** Calls a method. An array passes an unknown one on to its elements. */
@@ -162,8 +203,8 @@ export function callMethod(self: Value, name: string, args: readonly Value[]): V
 }
 
 /** Returns a value's own properties. Those of a hash table do not include its entries. */
-export function getProperties(world: World, self: Value): Pick<PsHash, 'get' | 'findKey' | 'list'> {
-  const from = (properties: Readonly<Record<string, Value>>) => new PsHash(Object.entries(properties));
+export function getProperties(world: World, self: Value): PsObject {
+  const from = (properties: Readonly<Record<string, Value>>) => createObject(getTypeName(self), properties);
   if (isKind(self, 'object')) return self.refresh(world);
   if (typeof self === 'string' || Array.isArray(self)) return from({ Length: self.length });
   if (isKind(self, 'enum')) return from({ value__: self.number });
@@ -185,42 +226,57 @@ export function getProperties(world: World, self: Value): Pick<PsHash, 'get' | '
   });
 }
 
-function findProperty(world: World, self: Value, name: string): Value | undefined {
+const isCount = (name: string): boolean => /^(?:count|length)$/i.test(name);
+
+/** Returns undefined if the real type has no such property. Throws if it has one that is not simulated. */
+export function findProperty(world: World, self: Value, name: string): Value | undefined {
+  if (self === null) return undefined;
+  if (isKind(self, 'text')) throw createFatalError('formattedInput');
   const entry = isKind(self, 'hash') ? self.get(name) : undefined;
   if (entry !== undefined) return entry;
-  const value = getProperties(world, self).get(name);
-  if (value !== undefined || self === null || isKind(self, 'hash') || getTypeName(self) === CUSTOM_OBJECT)
-    return value;
-  if (isKind(self, 'text')) throw createFatalError('formattedInput');
-  if (/^(count|length)$/i.test(name)) return undefined;
-  // PowerShell would return null, but the real type may have a property that is not simulated.
-  const names = getProperties(world, self)
-    .list()
-    .map(([key]) => key);
+  const properties = getProperties(world, self);
+  const value = properties.get(name);
+  if (value !== undefined) return value;
+  const type = isKind(self, 'enum') ? 'Enum' : getTypeName(self);
+  const isReal = mayHaveMember(type, name) || findByName(getMethods(self), name) !== undefined;
+  if (!isReal || (isCount(name) && !(type === 'FileInfo' && /^length$/i.test(name)))) return undefined;
+  const names = properties.list().map(([key]) => key);
   throw createFatalError('property', { name, names: names.join(', ') || 'Count' });
 }
 
 /** Reads a property. An array passes an unknown one on to its elements. */
 export function readProperty(world: World, self: Value, name: string): Value {
-  const isCount = /^(count|length)$/i.test(name);
-  if (!Array.isArray(self)) {
-    const value = findProperty(world, self, name);
-    // In Windows PowerShell, every value but a custom object has a count.
-    const hasCount = isCount && getTypeName(self) !== CUSTOM_OBJECT;
-    return value === undefined && hasCount ? Number(self !== null) : (value ?? null);
-  }
-  if (isCount) return self.length;
-  const values = self
-    .flat()
-    .flatMap((item) => (item === null ? [] : [findProperty(world, item, name) ?? null]));
+  if (Array.isArray(self) && isCount(name)) return self.length;
+  const own = findProperty(world, self, name);
+  if (own !== undefined) return own;
+  const isCustom = (value: Value) => getTypeName(value) === CUSTOM_OBJECT;
+  // In Windows PowerShell, every value but a custom object has a count.
+  if (!Array.isArray(self)) return isCount(name) && !isCustom(self) ? Number(self !== null) : null;
+  // Of the elements that lack the property, only custom objects contribute a null.
+  const values = self.flat().flatMap((item) => {
+    const value = findProperty(world, item, name);
+    return value === undefined && !isCustom(item) ? [] : [value ?? null];
+  });
   checkLength(values.reduce<number>((sum, value) => sum + toList(value).length, 0));
   return fromList(values.flat());
 }
 
-export function readIndex(self: Value, index: Value): Value {
+/** Returns undefined for an element that holds the result of a command without output. */
+export function readIndex(self: Value, index: Value): Value | undefined {
   if (self === null) throw createError('nullIndex');
   const items = typeof self === 'string' ? self : toList(self);
-  const read = (key: Value) => (isKind(self, 'hash') ? self.get(toKey(key)) : items.at(toInteger(key)));
-  if (!Array.isArray(index)) return read(index) ?? null;
-  return index.map(read).filter((value) => value !== undefined);
+  const read = (key: Value) =>
+    isKind(self, 'hash') ? self.get(findIndexedKey(self, key) ?? null) : items.at(toInteger(key));
+  if (Array.isArray(index)) return index.map(read).filter((value) => value !== undefined);
+  const isEmpty = Array.isArray(self)
+    ? emptyElements.get(self)?.has(toInteger(index) + (toInteger(index) < 0 ? self.length : 0))
+    : isKind(self, 'hash') && self.hasNoOutput(index);
+  return isEmpty ? undefined : (read(index) ?? null);
+}
+
+/** Reads a property, or an entry whose key need not be a string. Like `readIndex`, it can return undefined. */
+export function readMember(world: World, self: Value, name: Value): Value | undefined {
+  if (isDictionary(self) && self.hasNoOutput(name)) return undefined;
+  if (isKind(self, 'hash') && typeof name !== 'string') return self.get(name) ?? null;
+  return readProperty(world, self, toText(name));
 }

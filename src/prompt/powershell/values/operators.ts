@@ -13,8 +13,17 @@ import {
 import { createDate, createSpan, parseDate } from './dates.ts';
 import { findMemberNumber } from './enumerations.ts';
 import { formatComposite } from './format-strings.ts';
-import { findMatch, isLike, replaceMatches, splitAtMatches } from './patterns.ts';
-import { checkLength, getTypeName, isKind, type PsEnum, PsHash, toList, type Value } from './values.ts';
+import { findMatch, isLike, type MatchOptions, replaceMatches, splitAtMatches } from './patterns.ts';
+import {
+  checkLength,
+  getSize,
+  getTypeName,
+  isKind,
+  type PsEnum,
+  PsHash,
+  toList,
+  type Value,
+} from './values.ts';
 
 function compareTexts(left: string, right: string, isCaseSensitive: boolean): number {
   const [a, b] = [left.toLowerCase(), right.toLowerCase()];
@@ -42,14 +51,20 @@ export function compare(left: Value, right: Value, isCaseSensitive = false): num
   return isKind(left, 'span') && isKind(right, 'span') ? left.ms - right.ms : Number.NaN;
 }
 
-type Test = (left: Value, right: Value, isCaseSensitive: boolean) => boolean;
+type Test = (left: Value, right: Value, options: MatchOptions) => boolean;
 
-const equals: Test = (...operands) => compare(...operands) === 0;
+/** Each element of an array is compared with the whole of the other operand. */
+function compareOperands(left: Value, right: Value, { isCaseSensitive, spend }: MatchOptions): number {
+  spend(getSize(right) / 50);
+  return compare(left, right, isCaseSensitive);
+}
+
+const equals: Test = (...operands) => compareOperands(...operands) === 0;
 
 const ordered =
   (test: (order: number) => boolean): Test =>
-  (left, right, isCaseSensitive) => {
-    const order = compare(left, right, isCaseSensitive);
+  (left, right, options) => {
+    const order = compareOperands(left, right, options);
     if (Number.isNaN(order)) throw conversionError(right, getTypeName(left));
     return test(order);
   };
@@ -62,11 +77,8 @@ const filters = new Map<string, Test>([
   ['ge', ordered((order) => order >= 0)],
   ['lt', ordered((order) => order < 0)],
   ['le', ordered((order) => order <= 0)],
-  ['like', (left, right, isCaseSensitive) => isLike(toText(left), toText(right), isCaseSensitive)],
-  [
-    'match',
-    (left, right, isCaseSensitive) => findMatch(toText(left), toText(right), isCaseSensitive) !== null,
-  ],
+  ['like', (left, right, options) => isLike(toText(left), toText(right), options)],
+  ['match', (left, right, options) => findMatch(toText(left), toText(right), options) !== null],
 ]);
 
 function add(left: Value, right: Value): Value {
@@ -81,11 +93,11 @@ function add(left: Value, right: Value): Value {
   if (isKind(right, 'span') && isKind(left, 'span')) return createSpan(left.ms + right.ms);
   if (!isKind(left, 'hash') || !isKind(right, 'hash')) return toNumber(left) + toNumber(right);
   const [key] = right.list().find(([one]) => left.get(one) !== undefined) ?? [];
-  if (key !== undefined) throw createError('duplicateKey', { name: key });
+  if (key !== undefined) throw createError('duplicateKey', { name: toText(key) });
   return new PsHash([...left.list(), ...right.list()]);
 }
 
-function subtract(left: Value, right: Value): Value {
+export function subtract(left: Value, right: Value): Value {
   if (isKind(left, 'enum')) throw notSimulated(`[${left.type}] -`);
   if (isKind(left, 'date') && isKind(right, 'date')) return createSpan(left.ms - right.ms);
   return isKind(right, 'span') ? add(left, createSpan(-right.ms)) : toNumber(left) - toNumber(right);
@@ -111,29 +123,35 @@ function createRange(left: Value, right: Value): Value {
   return Array.from({ length }, (_, index) => from + Math.sign(to - from) * index);
 }
 
-function replace(left: Value, right: Value, isCaseSensitive: boolean): Value {
+function replace(left: Value, right: Value, options: MatchOptions): Value {
+  if (toList(right).length > 2) throw createError('replaceOperands');
   const [pattern = '', replacement = ''] = toList(right).map((one) => toText(one));
-  const change = (item: Value) => replaceMatches(toText(item), pattern, replacement, isCaseSensitive);
+  const change = (item: Value) => replaceMatches(toText(item), pattern, replacement, options);
   return Array.isArray(left) ? left.map(change) : change(left);
 }
 
-function split(left: Value, right: Value, isCaseSensitive: boolean): Value {
-  const [pattern = '', limit = 0, options] = toList(right);
-  if (options !== undefined || isKind(pattern, 'block')) throw notSimulated(`-split ${toText(right)}`);
+function split(left: Value, right: Value, options: MatchOptions): Value {
+  const [pattern = '', limit = 0, mode] = toList(right);
+  if (mode !== undefined || isKind(pattern, 'block')) throw notSimulated(`-split ${toText(right)}`);
   return toList(left).flatMap((item) =>
-    splitAtMatches(toText(item), toText(pattern), toInteger(limit), isCaseSensitive),
+    splitAtMatches(toText(item), toText(pattern), toInteger(limit), options),
   );
 }
+
+export const join = (items: Value, separator: Value): string =>
+  joinTexts(
+    toList(items).map((item) => toText(item, true)),
+    toText(separator),
+  );
 
 function convertOrNull(left: Value, right: Value): Value {
   const result = attempt(() => convertTo(toText(right), left));
   return result instanceof ScriptError ? null : result;
 }
 
-const contains: Test = (list, item, isCaseSensitive) =>
-  toList(list).some((one) => equals(one, item, isCaseSensitive));
+const contains: Test = (list, item, options) => toList(list).some((one) => equals(one, item, options));
 
-const operators = new Map<string, (left: Value, right: Value, isCaseSensitive: boolean) => Value>([
+const operators = new Map<string, (left: Value, right: Value, options: MatchOptions) => Value>([
   ['+', add],
   ['-', subtract],
   ['*', multiply],
@@ -145,19 +163,12 @@ const operators = new Map<string, (left: Value, right: Value, isCaseSensitive: b
   ['band', (left, right) => toInteger(left) & toInteger(right)],
   ['bor', (left, right) => toInteger(left) | toInteger(right)],
   ['bxor', (left, right) => toInteger(left) ^ toInteger(right)],
-  [
-    'join',
-    (left, right) =>
-      joinTexts(
-        toList(left).map((item) => toText(item, true)),
-        toText(right),
-      ),
-  ],
+  ['join', join],
   ['is', (left, right) => isOfType(left, toText(right))],
   ['isnot', (left, right) => !isOfType(left, toText(right))],
   ['as', convertOrNull],
   ['contains', contains],
-  ['in', (left, right, isCaseSensitive) => contains(right, left, isCaseSensitive)],
+  ['in', (left, right, options) => contains(right, left, options)],
   ['replace', replace],
   ['split', split],
 ]);
@@ -167,27 +178,30 @@ export function applyOperator(
   operator: string,
   left: Value,
   right: Value,
+  spend: MatchOptions['spend'],
   onMatch?: (groups: PsHash) => void,
 ): Value {
   const [, prefix, negation, name = operator] = operators.has(operator)
     ? []
     : (/^([ci])?(not)?(.+)$/.exec(operator) ?? []);
-  const [isCaseSensitive, isNegated] = [prefix === 'c', negation !== undefined];
+  const [options, isNegated] = [{ isCaseSensitive: prefix === 'c', spend }, negation !== undefined];
   const filter = filters.get(name);
   if (filter === undefined) {
-    const result = operators.get(name)?.(left, right, isCaseSensitive) ?? null;
+    const result = operators.get(name)?.(left, right, options) ?? null;
     return isNegated ? !result : result;
   }
-  if (Array.isArray(left)) return left.filter((item) => filter(item, right, isCaseSensitive) !== isNegated);
-  if (name !== 'match') return filter(left, right, isCaseSensitive) !== isNegated;
-  const groups = findMatch(toText(left), toText(right), isCaseSensitive);
+  if (Array.isArray(left)) return left.filter((item) => filter(item, right, options) !== isNegated);
+  if (name !== 'match') return filter(left, right, options) !== isNegated;
+  const groups = findMatch(toText(left), toText(right), options);
   if (groups !== null) onMatch?.(groups);
   return (groups !== null) !== isNegated;
 }
 
+const splitAtSpaces = (text: string): readonly string[] => text.match(/[^\t-\r\x85\p{Z}]+/gu) ?? [''];
+
 export function applyUnaryOperator(operator: string, value: Value): Value {
-  if (operator === '-join') return applyOperator('join', value, '');
-  if (operator === '-split') return toText(value).trim().split(/\s+/);
+  if (operator === '-join') return join(value, '');
+  if (operator === '-split') return toList(value).flatMap((item) => splitAtSpaces(toText(item)));
   if (operator === '+') return toNumber(value);
   return operator === '-' ? 0 - toNumber(value) : !toBoolean(value);
 }

@@ -1,100 +1,135 @@
-// A script's patterns run on RE2, whose time is linear, because a backtracking match could not be interrupted.
-import { type Matcher, RE2JS, RE2JSException } from 're2js';
+// The operations that use regular expressions and wildcards.
+import { RE2JS, RE2JSException } from 're2js';
 import { createFatalError } from '../messages.ts';
+import { compileRegex, findGroup, type Regex } from '../regex/compiler.ts';
+import { type Match, Matcher } from '../regex/matcher.ts';
 import { checkLength, PsHash } from './values.ts';
 
+export interface MatchOptions {
+  readonly isCaseSensitive?: boolean;
+  /** Counts the work against the script's limit on steps. */
+  readonly spend: (steps: number) => void;
+}
+
 const MAX_PATTERN_LENGTH = 1_000;
-let latest: { readonly key: string; readonly expression: RE2JS } | undefined;
+const MAX_CACHED_PATTERNS = 16;
 
-/** A filter uses one pattern for all of its input, so the latest one is kept. */
-function compile(pattern: string, isCaseSensitive: boolean): RE2JS {
-  const key = `${isCaseSensitive} ${pattern}`;
-  if (pattern.length > MAX_PATTERN_LENGTH) throw createFatalError('tooLarge');
-  try {
-    if (latest?.key !== key)
-      latest = { key, expression: RE2JS.compile(pattern, isCaseSensitive ? 0 : RE2JS.CASE_INSENSITIVE) };
-    return latest.expression;
-  } catch (error) {
-    throw error instanceof RE2JSException
-      ? createFatalError('pattern', { text: pattern.slice(0, 80) })
-      : error;
-  }
+/** A filter uses the same patterns for all of its input, so the latest ones are kept. */
+function createCache<T>(compile: (pattern: string, isCaseSensitive: boolean) => T) {
+  const cache = new Map<string, T>();
+  return (pattern: string, isCaseSensitive = false): T => {
+    if (pattern.length > MAX_PATTERN_LENGTH) throw createFatalError('tooLarge');
+    const key = `${isCaseSensitive} ${pattern}`;
+    const compiled = cache.get(key) ?? compile(pattern, isCaseSensitive);
+    if (cache.size >= MAX_CACHED_PATTERNS) cache.clear();
+    cache.set(key, compiled);
+    return compiled;
+  };
 }
 
-export const escapePattern = (text: string): string => text.replaceAll(/[\\.+*?()|[{^$# ]/g, '\\$&');
+export const escapePattern = (text: string): string =>
+  text.replaceAll(/[\\.+*?()|[{^$# \t\n\f\r]/g, (character) =>
+    character < ' ' ? JSON.stringify(character).slice(1, -1) : `\\${character}`,
+  );
 
-/** Implements `-like`, with the wildcards `*`, `?` and `[a-z]`. */
-export function isLike(text: string, wildcard: string, isCaseSensitive = false): boolean {
-  if (wildcard.length > MAX_PATTERN_LENGTH) throw createFatalError('tooLarge');
-  const pattern = wildcard.replaceAll(/`[*?[\]]|\[[\w-]+]|[\s\S]/g, (token) => {
+const compileWildcard = createCache((wildcard, isCaseSensitive) => {
+  const invalid = () => createFatalError('wildcard', { text: wildcard.slice(0, 80) });
+  const toLiteral = (token: string) =>
+    `\\x{${token.codePointAt(token.length > 1 && token[0] === '`' ? 1 : 0)?.toString(16)}}`;
+  const pattern = wildcard.replaceAll(/\[((?:`.|.)(?:`.|[^\]`])*)\]|`?./gsu, (token, members?: string) => {
+    if (token === '[' || token === '`') throw invalid();
     if (token === '*' || token === '?') return token === '*' ? '.*' : '.';
-    return token.length > 2 ? token : escapePattern(token.slice(-1));
+    if (members === undefined) return toLiteral(token);
+    return `[${members.replaceAll(/(`?.)(?:-(`?.))?/gsu, (_, from, to = from) => `${toLiteral(from)}-${toLiteral(to)}`)}]`;
   });
-  return compile(`(?s)${pattern}`, isCaseSensitive).matches(text);
+  try {
+    return RE2JS.compile(`(?s)${pattern}`, isCaseSensitive ? 0 : RE2JS.CASE_INSENSITIVE);
+  } catch (error) {
+    throw error instanceof RE2JSException ? invalid() : error;
+  }
+});
+
+/** Implements `-like`, with the wildcards `*`, `?` and `[a-z]`. Pass `options` if a script supplies the text. */
+export function isLike(text: string, wildcard: string, options?: MatchOptions): boolean {
+  const expression = compileWildcard(wildcard, options?.isCaseSensitive);
+  options?.spend(((text.length + 10) * wildcard.length) / 20);
+  return expression.matches(text);
 }
 
-/** Returns the groups of the first match, as `$Matches` holds them. */
-export function findMatch(text: string, pattern: string, isCaseSensitive = false): PsHash | null {
-  const expression = compile(pattern, isCaseSensitive);
-  const matcher = expression.matcher(text);
-  if (!matcher.find()) return null;
+const getRegex = createCache(compileRegex);
+
+/** Every use counts the compilation, so that the cache has no effect on a script's timing. */
+function prepare(text: string, pattern: string, { isCaseSensitive, spend }: MatchOptions) {
+  const regex = getRegex(pattern, isCaseSensitive);
+  spend((pattern.length + regex.program.length) / 10);
+  return { regex, matcher: new Matcher(regex, text, spend) };
+}
+
+/** Returns the groups of the first match, as `$Matches` holds them. A named group has no numeric key. */
+export function findMatch(text: string, pattern: string, options: MatchOptions): PsHash | null {
+  const { regex, matcher } = prepare(text, pattern, options);
+  const match = matcher.findNext();
+  if (match === undefined) return null;
   const groups = new PsHash();
-  const names = new Map(Object.entries(expression.namedGroups()).map(([name, index]) => [index, name]));
-  // .NET does not give a named group one of the first numbers.
-  let number = 0;
-  for (let index = 0; index <= matcher.groupCount(); index += 1) {
-    const [key, value] = [names.get(index) ?? number++, matcher.group(index)];
-    if (value !== null) groups.set(key, value);
+  for (const [index, { name, number }] of regex.groups.entries()) {
+    const value = match.captures[index] ?? null;
+    if (value !== null) groups.set(name === String(number) ? number : name, value);
   }
   return groups;
 }
 
 /** Lists the text between the matches, and in place of each match the result of `replace`. */
-function divide(
-  text: string,
-  expression: RE2JS,
-  replace: (matcher: Matcher) => readonly string[],
-  limit = 0,
-) {
-  const matcher = expression.matcher(text);
+function divide(text: string, matcher: Matcher, replace: (match: Match) => readonly string[], limit = 0) {
   const pieces: string[] = [];
   let [position, length] = [0, text.length];
-  for (let count = 1; count !== limit && matcher.find(); count += 1) {
-    const inserted = replace(matcher);
+  for (let count = 1; count !== limit; count += 1) {
+    const match = matcher.findNext();
+    if (match === undefined) break;
+    const inserted = replace(match);
     length = checkLength(inserted.reduce((sum, piece) => sum + piece.length + 1, length));
-    pieces.push(text.slice(position, matcher.start()), ...inserted);
-    position = matcher.end();
+    pieces.push(text.slice(position, match.start), ...inserted);
+    position = match.end;
   }
   return [...pieces, text.slice(position)];
+}
+
+/** Returns the text for a substitution such as `$1`. A reference to a missing group stays as it is. */
+function substitute({ groups }: Regex, text: string, { start, end, captures }: Match, token: string): string {
+  const name = token.replaceAll(/^\$\{?|}$/g, '');
+  if (token === '$$') return '$';
+  if (token === '$_') return text;
+  if (token === '$`') return text.slice(0, start);
+  if (token === "$'") return text.slice(end);
+  const index = name === '&' ? 0 : name === '+' ? groups.length - 1 : findGroup(groups, name);
+  return index < 0 ? token : (captures[index] ?? '');
 }
 
 export function replaceMatches(
   text: string,
   pattern: string,
   replacement: string,
-  isCaseSensitive: boolean,
+  options: MatchOptions,
 ): string {
-  const expression = compile(pattern, isCaseSensitive);
-  const names = new Map(Object.entries(expression.namedGroups()));
-  const tokens = replacement.split(/(\$(?:[$&]|\d+|\{\w+}))/);
-  const expand = (matcher: Matcher, token: string) => {
-    const name = token.replaceAll(/^\$\{?|}$/g, '');
-    const index = name === '&' ? 0 : (names.get(name) ?? Number(name));
-    return index <= matcher.groupCount() ? (matcher.group(index) ?? '') : name === '$' ? name : token;
-  };
-  const replace = (matcher: Matcher) =>
-    tokens.map((token, index) => (index % 2 === 0 ? token : expand(matcher, token)));
+  const { regex, matcher } = prepare(text, pattern, options);
+  const tokens = replacement.split(/(\$(?:[$&`'+_]|\d+|\{[\p{L}\p{Nd}_]+\}))/u);
   if (tokens.length > MAX_PATTERN_LENGTH) throw createFatalError('tooLarge');
-  return divide(text, expression, replace).join('');
+  options.spend(replacement.length / 40);
+  const replace = (match: Match) => {
+    options.spend((tokens.length * regex.groups.length) / 10);
+    return tokens.map((token, index) => (index % 2 === 0 ? token : substitute(regex, text, match, token)));
+  };
+  const result = divide(text, matcher, replace).join('');
+  options.spend(result.length / 40);
+  return result;
 }
 
+/** The text of the groups that took part is included between the pieces. */
 export function splitAtMatches(
   text: string,
   pattern: string,
   limit: number,
-  isCaseSensitive: boolean,
+  options: MatchOptions,
 ): string[] {
-  const listGroups = (matcher: Matcher) =>
-    Array.from({ length: matcher.groupCount() }, (_, index) => matcher.group(index + 1) ?? []).flat();
-  return divide(text, compile(pattern, isCaseSensitive), listGroups, limit);
+  const listGroups = ({ captures }: Match) => captures.slice(1).filter((capture) => capture !== null);
+  return divide(text, prepare(text, pattern, options).matcher, listGroups, limit);
 }

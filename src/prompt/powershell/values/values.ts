@@ -19,11 +19,21 @@ export type Value =
   | PsType
   | PsText;
 
-/** Named values in the order of their insertion. The names are not case-sensitive. */
-class Dictionary {
-  private readonly entries = new Map<string, readonly [key: string | number, value: Value]>();
+/** Keys of different types differ, so `1` is not `'1'`. A cluster object equals every other view of itself. */
+function identify(key: Value): unknown {
+  if (typeof key === 'string') return `String ${key.toLowerCase()}`;
+  if (isKind(key, 'date') || isKind(key, 'span')) return `${key.kind} ${key.ms}`;
+  return isKind(key, 'object') && key.traits.reread ? `${key.type} ${key.traits.text}` : key;
+}
 
-  constructor(entries: Iterable<readonly [string | number, Value]> = []) {
+/** The value is undefined if it came from a command without output. Unlike `$null`, that is not piped. */
+type Entry<Key> = readonly [key: Key, value: Value | undefined];
+
+/** Values in the order of their insertion. Their names are not case-sensitive. */
+class Dictionary<Key extends Value> {
+  private readonly entries = new Map<unknown, Entry<Key>>();
+
+  constructor(entries: Iterable<Entry<Key>> = []) {
     for (const [key, value] of entries) this.set(key, value);
   }
 
@@ -31,30 +41,39 @@ class Dictionary {
     return this.entries.size;
   }
 
-  get(key: string | number): Value | undefined {
-    return this.entries.get(String(key).toLowerCase())?.[1];
+  /** Returns undefined if the key is missing. */
+  get(key: Value): Value | undefined {
+    const entry = this.entries.get(identify(key));
+    return entry && (entry[1] ?? null);
+  }
+
+  hasNoOutput(key: Value): boolean {
+    const entry = this.entries.get(identify(key));
+    return entry !== undefined && entry[1] === undefined;
   }
 
   /** Returns a key in the spelling with which it was added. */
-  findKey(key: string | number): string | number | undefined {
-    return this.entries.get(String(key).toLowerCase())?.[0];
+  findKey(key: Key): Key | undefined {
+    return this.entries.get(identify(key))?.[0];
   }
 
-  set(key: string | number, value: Value): void {
-    this.entries.set(String(key).toLowerCase(), [this.findKey(key) ?? key, value]);
+  set(key: Key, value: Value | undefined): void {
+    this.entries.set(identify(key), [this.findKey(key) ?? key, value]);
   }
 
-  delete(key: string | number): void {
-    this.entries.delete(String(key).toLowerCase());
+  delete(key: Key): void {
+    this.entries.delete(identify(key));
   }
 
-  list(): readonly (readonly [key: string | number, value: Value])[] {
-    return [...this.entries.values()];
+  list(): readonly (readonly [key: Key, value: Value])[] {
+    return [...this.entries.values()].map(([key, value]) => [key, value ?? null]);
   }
 }
 
-export class PsHash extends Dictionary {
+export class PsHash extends Dictionary<Value> {
   readonly kind = 'hash';
+  /** An `[ordered]` table treats a numeric index as a position. */
+  isOrdered = false;
 }
 
 /** How an object of a simulated type is displayed and changed. */
@@ -73,13 +92,13 @@ export interface ObjectTraits {
 
 export const CUSTOM_OBJECT = 'PSCustomObject';
 
-export class PsObject extends Dictionary {
+export class PsObject extends Dictionary<string> {
   readonly kind = 'object';
   readonly type: string;
   readonly traits: ObjectTraits;
   private readIn: World | undefined;
 
-  constructor(type: string, entries: Iterable<readonly [string | number, Value]>, traits: ObjectTraits = {}) {
+  constructor(type: string, entries: Iterable<Entry<string>>, traits: ObjectTraits = {}) {
     super(entries);
     this.type = type;
     this.traits = traits;
@@ -144,8 +163,13 @@ export const isKind = <K extends Structured['kind']>(
 ): value is Extract<Structured, { readonly kind: K }> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && value.kind === kind;
 
+export const isDictionary = (value: Value): value is PsHash | PsObject => value instanceof Dictionary;
+
 /** The arrays that can grow, with the name of their type. */
 export const listTypes = new WeakMap<Value[], 'ArrayList' | 'List'>();
+
+/** The positions in an array that hold the result of a command without output. */
+export const emptyElements = new WeakMap<readonly Value[], Set<number>>();
 
 const typeNames = {
   hash: 'Hashtable',
@@ -183,7 +207,7 @@ export function checkLength(length: number): number {
 export function getSize(value: Value): number {
   if (typeof value === 'string') return 1 + value.length / 8;
   if (Array.isArray(value)) return 1 + value.length;
-  return value instanceof Dictionary ? 1 + 8 * value.size : 1;
+  return isDictionary(value) ? 1 + 8 * value.size : 1;
 }
 
 /** Estimates the memory of all values that can be reached from these. */
@@ -192,7 +216,7 @@ export function measureMemory(roots: readonly Value[]): number {
   let total = 0;
   for (const value of reached) {
     total += getSize(value);
-    const inner = value instanceof Dictionary ? value.list().flat() : Array.isArray(value) ? value : [];
+    const inner = isDictionary(value) ? value.list().flat() : Array.isArray(value) ? value : [];
     for (const one of inner) if (typeof one !== 'number') reached.add(one);
   }
   return total;
