@@ -59,6 +59,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     'src/{domain/design,session/challenge,session/failure-test}': [
       '**/*{design,challenge,failure-test,turns}*',
     ],
+    'src/domain/{records,failover/validation,**/*faults*}': ['unit/domain/fault-evidence'],
     'src/domain/failover': ['levels/{current-lab*,patch-script}', 'properties/dynamic-quorum'],
     'src/session/{help,repairs}': ['unit/coach/*', 'properties/help', 'e2e/help', 'levels/current-labs'],
     'src/session': ['unit/session/*', 'levels/pace', 'modes/*'],

@@ -172,6 +172,7 @@ const translatedEventIds = {
 /** The events that only current servers log. They have only a message, because Server Core has no Event Viewer. */
 const currentEventIds = {
   41: 1,
+  1230: 1,
   1573: 1,
   1652: 1,
   1658: 1,

@@ -156,3 +156,26 @@ cases:
       - expect: { usersWithMail: { evs: EVS1 }, atMost: 0 }
       - heal: { kind: serviceHang, node: A }
       - within: { time: 10m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+
+  - id: V-74-a-failed-health-check-is-in-the-application-log
+    cites: [V-74]
+    given: *twoServers
+    steps:
+      - fault: { kind: sick, resource: SMTP (EVS2) }
+      - within: { time: 2m, expect: { event: 1005, source: MSExchangeCluster, log: Application, on: B } }
+
+  - id: L-11-users-of-a-saturated-node-complain-without-downtime
+    cites: [L-11]
+    given:
+      nodes: [A, B]
+      evs: [{ name: EVS1, owner: A, users: 4000 }, { name: EVS2, owner: B, users: 900 }]
+    steps:
+      - always: { for: 10m, expect: { complaint: slow, is: false } }
+      - move: { group: EVS2, to: A }
+      - wait: 15m
+      - expect: { complaint: slow, about: EVS1 }
+      - expect: { complaint: slow, about: EVS2 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atMost: 0 }
+      - move: { group: EVS2, to: B }
+      - wait: 15m
+      - expect: { complaint: slow, is: false }

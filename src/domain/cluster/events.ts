@@ -104,6 +104,9 @@ export interface ClusterEvents {
   'resource.stateChanged': { resource: string; group: string; node: string; from: string; to: string };
   /** The resource's dependencies are online, and it has begun to start (R-20). */
   'resource.starting': { resource: string; group: string; node: string };
+  /** `store` is an Information Store resource with a backlog of logs: D-75 (300, 302). */
+  'resource.replayStarted': { store: string; node: string };
+  'resource.replayFinished': { store: string; node: string };
   /** Another computer already uses the network name: V-19 (1052). */
   'resource.duplicateName': { resource: string; group: string; node: string; name: string };
   /** DNS registration of the network name failed. If `required`, so does the resource: V-45 (1196). */

@@ -31,6 +31,7 @@ export const failoverEvents: WindowsEventCatalog = {
     { eventId: 1564, ...critical, ...onNode, when: isWitnessProblem, status: (d) => failureStatus(d.reason) }, // WS-33
   ],
   'resource.failed': [
+    { eventId: 1230, ...error, ...onNode, when: (data) => data.reason === 'hung' },
     { eventId: 1658, ...error, ...onNode, when: isCloudWitnessFailure(true) }, // WS-33
     { eventId: 1659, ...error, ...onNode, when: isCloudWitnessFailure(false) }, // WS-33
   ],

@@ -305,6 +305,8 @@ const catalog = {
     { eventId: 301, ...ese, ...information }, // D-75, as one entry for all logs [SIM]
     { eventId: 302, ...ese, ...information }, // D-75
   ],
+  'resource.replayStarted': [{ eventId: 300, ...ese, ...information }], // D-75
+  'resource.replayFinished': [{ eventId: 302, ...ese, ...information }], // D-75
   'logs.quarantined': [{ eventId: 51, source: 'VirusScanner', log: 'Application', ...warning, ...onNode }], // [SIM]
   'logs.missing': [
     { eventId: 455, ...ese, ...error, status: 2 }, // K-7

@@ -107,7 +107,8 @@ export const availabilityExpectations = {
    * - `passwordPrompt`: Authentication fails, so Outlook prompts for a password (O-9, O-53), or Outlook Web
    *   Access keeps returning to its logon page (J-33).
    * - `noNewMail`: New mail is not delivered (O-55).
-   * - `slow`: Slow disks, switch flooding or fragmented memory delay responses (H-40, J-2, F2-31).
+   * - `slow`: Slow disks, switch flooding, fragmented memory or saturated processors delay responses (H-40,
+   *   J-2, F2-31).
    * - `disconnects`: Outlook loses its connection intermittently (K-47).
    * - `serverNotFound`: The server's name does not resolve to its address (I-15, I-25).
    * - `noWebSite`: The website has no host header for the name that users enter (I-45).

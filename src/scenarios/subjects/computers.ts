@@ -142,7 +142,8 @@ export const computerExpectations = {
   }),
   /**
    * An event with this ID was logged `on` a computer, by default on any. `about` must match one of its
-   * parameters, and `count` is the exact number of matches. `since` defaults to `lastFault`.
+   * parameters, and `count` is the exact number of matches. `since` defaults to `lastFault`. If a
+   * release has corrected an event's ID, the former ID still matches.
    *
    * A misspelled `source` or `about` matches no event. Before you rely on `count: 0` or `never`, try the same
    * filter in a scenario that logs the event.

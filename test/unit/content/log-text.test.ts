@@ -3,6 +3,7 @@ import { describeWindowsEvent, formatClusterLogMessage } from '#content';
 import { translateEnglish } from '#courseware/translate';
 import { windowsErrorCodes } from '#prompt';
 import { clusterLogCatalog } from '../../../src/domain/records/cluster-log-catalog.ts';
+import { failoverEvents } from '../../../src/domain/records/failover-events.ts';
 import { failureStatus, statusByFailureReason } from '../../../src/domain/records/failure-status.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import { readLocaleFile } from '../../support/locale-files.ts';
@@ -10,6 +11,7 @@ import { clusterRun, typeLine } from '../prompt/support.ts';
 
 const definitions = [
   ...Object.values(windowsEventCatalog).flat(),
+  ...Object.values(failoverEvents).flat(),
   ...Object.values(clusterLogCatalog).flat(),
 ];
 

@@ -16,6 +16,7 @@ test.each<[string, ScenarioStep, string]>([
     { fault: { kind: 'nic', node: 'B', network: 'private' } },
     'warnings',
   ],
+  ['ERROR: A cannot reach B on UDP port 3343', { fault: { kind: 'firewall', blocks: [3343] } }, 'failed'],
   ['has no witness', { run: 'Set-ClusterQuorum -NoWitness' }, 'warnings'],
   ['B is missing KB5099001', { run: INSTALL }, 'warnings'],
 ])('Test-Cluster and its report say: %s (WS-57, WS-58, WS-59, WS-85)', (finding, step, outcome) => {

@@ -170,9 +170,16 @@ function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource)
   tx.emit('resource.mountPointInvalid', id, { ...names(tx, chartId), path }, 'error');
 }
 
+/** Logs the progress of an Information Store that has a backlog of logs to replay (E-49, D-75). */
+function reportLogReplay(tx: Tx, chartId: string, type: `resource.replay${'Started' | 'Finished'}`): void {
+  const { id, name, replayMs } = rowOf(tx.world, chartId).resource;
+  if (replayMs > 0) tx.emit(type, id, { store: name, node: names(tx, chartId).node }, 'debug');
+}
+
 /** Applies the effects of coming online, and starts any dependents that should be online (R-22). */
 function cameOnline(tx: Tx, chartId: string, dll: ResourceDll): void {
   const { resource, group } = rowOf(tx.world, chartId);
+  reportLogReplay(tx, chartId, 'resource.replayFinished');
   dll.onOnline(tx, resource, group);
   const hangLimitMs = resource.parameters.isAliveTimeoutMs ?? null;
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
@@ -194,6 +201,7 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   if (from === 'onlinePending.starting') abortVolumeCheck(tx, resource.parameters.disk);
   if (to === 'onlinePending.starting') {
     restoreCheckpoints(tx, resource);
+    reportLogReplay(tx, chartId, 'resource.replayStarted');
     tx.emit('resource.starting', resource.id, names(tx, chartId), 'debug');
     startVolumeCheck(tx, resource, group.owner);
     const { separateMonitor } = resource;
