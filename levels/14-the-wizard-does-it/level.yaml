@@ -54,6 +54,7 @@ cables:
 disks:
   - { array: ARRAY1, number: 1, size: 1GB }
   - { array: ARRAY1, number: 2, size: 100GB }
+  - { array: ARRAY1, number: 3, size: 1GB }
 
 computers:
   - { name: NODE1, device: NODE1, edition: enterprise, exchangePrerequisites: true }

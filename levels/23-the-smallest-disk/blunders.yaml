@@ -130,7 +130,7 @@ blunders:
       - after: join
         steps:
           - { untilObjective: two, do: { type: changeResourceGroup, resource: "Disk Q:", group: Cluster Group } }
-          - do:
+          - do: &msdtc
               type: createResource
               resource: MSDTC
               description: ""
@@ -145,9 +145,12 @@ blunders:
         steps:
           - { untilObjective: mail, wait: 50m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /fixquorum } }
           - { wait: 1m, patience: 5m, do: { type: onlineResource, resource: "Disk Q:" } }
+          - { do: { type: deleteResource, resource: MSDTC } }
           - { wait: 10s, patience: 5m, do: { type: setQuorum, resource: "Disk Q:" } }
+          - { do: *msdtc }
           - { do: { type: stopClusterService, node: NODE1 } }
           - { wait: 1m, patience: 5m, do: { type: startClusterService, node: NODE1 } }
+          - { wait: 1m, patience: 5m, do: { type: onlineResource, resource: MSDTC } }
     expect: { outcome: won, medal: bronze }
 
   # Tests a move before Exchange is installed on the other node, so the group returns automatically. One test

@@ -32,8 +32,7 @@ alternatives:
     insert:
       - after: start
         steps:
-          - { wait: 5m, do: { type: offlineResource, resource: EVS1 Network Name } }
-          - { patience: 2m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireKerberos: false } } }
+          - { wait: 5m, patience: 2m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireKerberos: false } } }
           - { do: { type: onlineGroup, group: EVS1 } }
           - { wait: 3m, do: { type: offlineResource, resource: EVS1 Network Name } }
           - { wait: 1m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireKerberos: true } } }

@@ -1,6 +1,8 @@
-# Creates a single-node cluster with a local quorum (T-1, Q-1) and configures its networks. MSDTC uses disk Q,
-# which is not yet the quorum disk.
+# Creates a single-node cluster with a local quorum (T-1, Q-1) and configures its networks. MSDTC has its own
+# disk, because a disk with dependents cannot become the quorum disk (CM-68).
 steps:
+  - { do: { type: initialiseDisk, node: NODE1, disk: 3 } }
+  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 3, fileSystem: NTFS, label: MSDTC, letter: X } }
   - patience: 30m
     do:
       type: createCluster
@@ -14,6 +16,8 @@ steps:
   - { patience: 30m, do: { type: setNetworkProperties, network: Private, role: internal } }
   - { do: { type: setNetworkPriority, networks: [Private, Public] } }
   - { patience: 1m, do: { type: changeResourceGroup, resource: "Disk Q:", group: Cluster Group } }
+  - { patience: 1m, do: { type: changeResourceGroup, resource: "Disk X:", group: Cluster Group } }
+  - { do: { type: deleteGroup, group: Disk Group 3 } }
   - patience: 1m
     do:
       type: createResource
@@ -23,6 +27,6 @@ steps:
       group: Cluster Group
       separateMonitor: false
       possibleOwners: []
-      dependsOn: [Cluster Name, "Disk Q:"]
+      dependsOn: [Cluster Name, "Disk X:"]
       parameters: {}
   - { patience: 1m, do: { type: onlineGroup, group: Cluster Group } }

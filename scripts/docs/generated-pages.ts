@@ -7,6 +7,7 @@ import { levelPartsPage } from './level-parts-page.ts';
 import { levelsPage } from './levels-page.ts';
 import { type GeneratedPage, joinBlocks, wrapLine } from './markdown.ts';
 import { proceduresPage } from './procedures-page.ts';
+import { protocolPage } from './protocol-page.ts';
 import { scenarioPages } from './scenario-pages.ts';
 
 /** The folder that contains the generated pages and nothing else. */
@@ -23,6 +24,7 @@ const pages: Readonly<Record<string, GeneratedPage>> = {
   'level-parts': levelPartsPage,
   'built-in-content': contentPage,
   procedures: proceduresPage,
+  'cluster-protocol': protocolPage,
   glossary: glossaryPage,
 };
 

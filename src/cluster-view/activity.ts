@@ -7,6 +7,7 @@ import {
   decideFailureResponse,
   findLastFailureReason,
   getFailoverLimit,
+  getServingNode,
   groupChartId,
   groupState,
   isDiskVisible,
@@ -191,10 +192,10 @@ function describeGroup(world: World, group: Group, hasOutage: boolean): ClusterA
   if (starting.length > 0) return activity('starting', { ...names, resources: listNames(starting) });
   if (!hasOutage) return null;
   if (
-    chartStatePath(world, clusterServiceChartId(group.owner)) !== 'up' &&
+    chartStatePath(world, clusterServiceChartId(getServingNode(group))) !== 'up' &&
     groupState(world, group) === 'Offline'
   )
-    return activity('ownerDown', names);
+    return activity('ownerDown', { ...names, node: nodeName(world, getServingNode(group)) });
   if (groupState(world, group) !== 'Online') return activity('groupOffline', names);
   const isCheckDue = resources.some(({ id }) => findTimerEnd(world, resourceChartId(id), 'health') !== null);
   if (isCheckDue) return activity('awaitingHealthCheck', names);

@@ -21,7 +21,7 @@ export {
   type OldWorld,
   type RulesMigrationPlan,
 } from './engine/migrations.ts';
-export { validateCommand } from './engine/validate-command.ts';
+export { isRedundantRequest, validateCommand } from './engine/validate-command.ts';
 export type { DiskSetup, WorldSetup } from './engine/world-setup.ts';
 
 // World state, IDs, events and rejection reasons

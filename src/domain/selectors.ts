@@ -283,6 +283,8 @@ export {
 
 // Cluster resources and their types
 
+export { isInternalNetwork } from './cluster/commands/set-network-priority.ts';
+export { getServingNode } from './cluster/groups/waiting-groups.ts';
 export {
   isInformationStore,
   isSystemAttendant,
@@ -316,6 +318,7 @@ export {
   listStaticWinsMappings,
 } from './cluster/resources/name-registration.ts';
 export { listResourceFolders } from './cluster/resources/parameters.ts';
+export { getStoredParameters } from './cluster/resources/pending-parameters.ts';
 export { listPrincipalNames } from './cluster/resources/principal-names.ts';
 export {
   canCreateResourceOfType,

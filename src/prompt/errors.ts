@@ -5,18 +5,20 @@ import type { ReasonCode } from '#domain';
  * and other common ones. Each has a message at `error.e<code>` (C-11 to C-13, winerror.h).
  */
 export const windowsErrorCodes = [
-  0, 1, 2, 3, 5, 6, 8, 13, 21, 32, 50, 52, 53, 64, 67, 85, 86, 87, 112, 121, 126, 145, 160, 161, 170, 183,
-  258, 997, 1005, 1009, 1051, 1053, 1056, 1058, 1060, 1062, 1067, 1068, 1069, 1116, 1117, 1167, 1222, 1225,
-  1231, 1306, 1311, 1314, 1317, 1326, 1330, 1331, 1355, 1376, 1377, 1378, 1385, 1392, 1393, 1398, 1450, 1460,
-  1722, 1726, 1753, 1789, 1907, 1909, 2118, 2182, 2185, 2220, 2221, 2224, 2236, 2237, 2245, 2250, 2310, 2351,
-  3506, 3515, 3521, 3523, 3534, 5002, 5003, 5004, 5005, 5007, 5010, 5012, 5013, 5016, 5018, 5019, 5020, 5021,
-  5023, 5024, 5026, 5027, 5028, 5029, 5035, 5036, 5038, 5042, 5045, 5047, 5048, 5050, 5054, 5057, 5058, 5060,
-  5065, 5066, 5067, 5069, 5070, 5071, 5073, 5078, 5079, 5086, 5089, 5891, 5892, 5895, 5898, 5900, 5908, 8240,
-  8250, 8557, 9002, 9003, 9005, 10048, 10060, 10061, 11001,
+  0, 1, 2, 3, 5, 6, 8, 13, 21, 32, 50, 52, 53, 64, 67, 70, 85, 86, 87, 112, 121, 123, 126, 145, 160, 161, 170,
+  183, 258, 997, 1005, 1009, 1051, 1053, 1056, 1058, 1059, 1060, 1062, 1067, 1068, 1069, 1116, 1117, 1167,
+  1222, 1225, 1231, 1306, 1311, 1314, 1317, 1326, 1330, 1331, 1355, 1376, 1377, 1378, 1385, 1392, 1393, 1398,
+  1450, 1460, 1722, 1726, 1743, 1753, 1789, 1907, 1909, 2118, 2182, 2185, 2220, 2221, 2224, 2236, 2237, 2245,
+  2250, 2310, 2351, 3506, 3515, 3521, 3523, 3534, 5001, 5002, 5003, 5004, 5005, 5007, 5010, 5012, 5013, 5015,
+  5016, 5018, 5019, 5020, 5021, 5023, 5024, 5025, 5026, 5027, 5028, 5029, 5035, 5036, 5037, 5038, 5042, 5045,
+  5047, 5048, 5050, 5054, 5057, 5058, 5060, 5065, 5066, 5067, 5069, 5070, 5071, 5073, 5078, 5079, 5084, 5086,
+  5089, 5891, 5892, 5895, 5898, 5900, 5908, 5962, 8240, 8250, 8557, 9002, 9003, 9005, 10048, 10060, 10061,
+  11001,
 ] as const;
 
 export type WindowsErrorCode = (typeof windowsErrorCodes)[number];
 
+/** The numbers for reasons that a command's own `errorCodes` do not list. */
 const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'node.unknown': 5042,
   'node.notMember': 5042,
@@ -27,8 +29,8 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'node.serviceRunning': 1056,
   'node.serviceNotRunning': 1062,
   'node.alreadyMember': 5065,
+  'node.notCleanedUp': 5065,
   'node.editionCannotCluster': 5898,
-  'node.pausedCannotOnline': 5070,
   'node.notInDomain': 1355,
   'name.empty': 87,
   'name.tooLong': 87,
@@ -55,7 +57,6 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'account.disabled': 1331,
   'account.locked': 1909,
   'account.noLmHash': 5,
-  'servicePassword.nodeDown': 5050,
   'computerObject.exists': 2224,
   'computerObject.unknown': 8240,
   'computerObject.noTombstone': 8240,
@@ -75,24 +76,19 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'exchange.noMsdtc': 5023,
   'exchangeUpdate.installed': 5023,
   'group.unknown': 5013,
-  'group.notEmpty': 145,
   'group.isClusterGroup': 5026,
   'resource.noRunningService': 1062,
   'resource.serviceHung': 1053,
   'group.busy': 5023,
-  'group.sameOwner': 5023,
-  'group.noTarget': 5071,
+  'group.noTarget': 5005,
   'resource.unknown': 5007,
   'resource.notOnline': 5004,
-  'resource.alreadyOnline': 5019,
-  'resource.alreadyOffline': 5023,
   'resource.notOffline': 5019,
   'resource.isCore': 5026,
   'resource.typeUnknown': 5078,
   'resource.typeBuiltIn': 50,
-  'resource.hasDependents': 5023,
   'resource.otherGroup': 5069,
-  'resource.cycle': 5069,
+  'resource.cycle': 1059,
   'quorum.noDependencies': 5069,
   'resource.dependencyMissing': 5002,
   'resource.tooManyOfType': 5010,
@@ -110,12 +106,10 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'number.outOfRange': 87,
   'possibleOwners.empty': 87,
   'exchange.automaticType': 5079,
-  'network.priorityIncomplete': 87,
   'switch.unknown': 3506,
   'switch.majorityNodeSetOnly': 87,
   'switch.nodesMissing': 87,
   'node.nothingToCleanUp': 5023,
-  'quorum.typeCannot': 5021,
   'quorum.localNeedsOneNode': 87, // A local quorum requires a single-node cluster (Q-1).
   'quorum.databaseFull': 112,
   'cluster.startedWithoutQuorum': 5023,
@@ -130,9 +124,9 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'run.ended': 21,
 };
 
-/** Maps a rejection reason to a Windows error code. Defaults to 87 (invalid parameter). */
-export function toWindowsErrorCode(reason: ReasonCode): WindowsErrorCode {
-  return codeByReason[reason] ?? 87;
+/** Returns the Windows error code of a rejection. Defaults to 87 (invalid parameter). */
+export function toWindowsErrorCode(reason: ReasonCode, declared?: number): WindowsErrorCode {
+  return windowsErrorCodes.find((code) => code === declared) ?? codeByReason[reason] ?? 87;
 }
 
 /** Whether an exit code indicates failure. Code 997 only means that the operation is still in progress. */

@@ -42,5 +42,6 @@ export {
   initialShellState,
   untranslatedFormatter,
 } from './shell.ts';
+export { submitPlannedCommand } from './submit.ts';
 export { getTabCompletions } from './tab-completions.ts';
 export { type PromptMessageKey, toTranslationKey } from './text-keys.ts';

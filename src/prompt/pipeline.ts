@@ -1,4 +1,3 @@
-import { validateCommand } from '#domain';
 import { addSourceComputerToCommand } from '#domain/selectors';
 import type { Stage } from './command-line.ts';
 import { isFailureExitCode } from './errors.ts';
@@ -14,6 +13,7 @@ import type {
 import { renderOutput } from './render.ts';
 import { notRecognizedResponse, outputResponse, systemLine } from './responses.ts';
 import { connectStreams, findOpenError, listWriteCommands, routeOutput } from './streams.ts';
+import { wouldFail } from './submit.ts';
 import { parseProgramCall } from './tokens.ts';
 
 /** Converts a program's response to a plan for a single command. */
@@ -24,7 +24,7 @@ export function createPlan({ world, at }: ProgramContext, response: ProgramRespo
   // A program call is all or nothing. If any command would be rejected, submit only that one so that the
   // rejection is logged.
   const validated = response.isSequence === true ? requested.slice(0, 1) : requested;
-  const rejected = validated.find((command) => !validateCommand(world, command).ok);
+  const rejected = validated.find((command) => wouldFail(world, command));
   const commands = requested.length > 1 && rejected !== undefined ? [rejected] : requested;
   const outcome = response.outcome ?? (() => ({ output, exitCode }));
   const { opensConsole = null, isChained = false, next = () => null } = response;

@@ -114,8 +114,8 @@ export function commandResponse(plan: CommandResponseOptions): ProgramResponse {
     outcome: (results, world) => {
       const rejected = results.find((result) => !result.ok);
       if (rejected !== undefined && !rejected.ok) {
-        const { reason, params } = rejected;
-        const code = mapErrorCode(toWindowsErrorCode(reason));
+        const { reason, params, errorCode } = rejected;
+        const code = mapErrorCode(toWindowsErrorCode(reason, errorCode));
         return { output: [...formatError(code), { kind: 'reason', reason, params }], exitCode: code };
       }
       const failed = getFailureCode?.(world) ?? null;

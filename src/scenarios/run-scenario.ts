@@ -1,4 +1,4 @@
-import { type DomainEvent, deviceId, type Reason, type ReasonCode } from '#domain';
+import { type DomainEvent, deviceId, type Reason } from '#domain';
 import { deviceOperatingStatus, eventsSinceRunStart } from '#domain/selectors';
 import { DAY_MS } from '#kernel';
 import { timeOfDayToMs } from '#levels';
@@ -135,8 +135,11 @@ export function transcribeCommandLines(
 }
 
 /** Whether an expected code matches a rejection, either by reason name or by Windows error number. */
-function matchesCode(reason: ReasonCode, code: string | number | undefined): boolean {
-  return code === undefined || code === reason || Number(code) === toWindowsErrorCode(reason);
+function matchesCode(
+  { reason, errorCode }: Reason & { readonly errorCode?: number },
+  code: string | number | undefined,
+): boolean {
+  return code === undefined || code === reason || Number(code) === toWindowsErrorCode(reason, errorCode);
 }
 
 class StepRunner {
@@ -320,8 +323,7 @@ class StepRunner {
     for (const command of commands) {
       if (isAlreadyDone(step, copy.stage.query(command))) continue;
       const result = copy.stage.submit(command);
-      if (!result.ok)
-        return matchesCode(result.reason, code) ? null : this.#reject(formatRejection(result), result);
+      if (!result.ok) return matchesCode(result, code) ? null : this.#reject(formatRejection(result), result);
     }
     return 'the step was accepted';
   }
@@ -391,7 +393,7 @@ function checkCommandLineFailure(
   code: string | number | undefined,
 ): ExpectationCheckResult {
   if (!isFailureExitCode(exitCode)) return 'the step was accepted';
-  const reasons = results.flatMap((result) => (result.ok ? [] : [result.reason]));
-  const matches = code === exitCode || reasons.some((reason) => matchesCode(reason, code));
+  const rejections = results.flatMap((result) => (result.ok ? [] : [result]));
+  const matches = code === exitCode || rejections.some((rejection) => matchesCode(rejection, code));
   return matches || code === undefined ? null : `the command failed with error ${exitCode}`;
 }

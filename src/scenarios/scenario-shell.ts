@@ -11,6 +11,7 @@ import {
   planCommandLine,
   renderOutput,
   type ShellState,
+  submitPlannedCommand,
 } from '#prompt';
 import { chooseDefaultComputer } from './default-computer.ts';
 import type { ScenarioLab } from './lab-builder.ts';
@@ -75,7 +76,9 @@ export class ScenarioShell {
     const results: CommandResult[] = [];
     let plan: CommandLinePlan | null = planCommandLine(stage.world(), at, line, formatter);
     while (plan !== null) {
-      const own = plan.commands.map((command) => stage.submit(command));
+      const own = plan.commands.map((command) =>
+        submitPlannedCommand(stage.world(), command, (one) => stage.submit(one)),
+      );
       const { waitFor } = plan;
       if (waitFor !== null && (isTyped || plan.isChained) && own.every(({ ok }) => ok))
         advance(stage.world().now + getWaitLimitMs(waitFor, stage.world()), () =>

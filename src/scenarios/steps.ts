@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Command, CommandResult, World } from '#domain';
+import { type Command, type CommandResult, isRedundantRequest, type World } from '#domain';
 import { type StepBehavior, toShape } from './definitions.ts';
 import type { LabInventory } from './lab-setup.ts';
 import { backupSteps } from './subjects/backups.ts';
@@ -65,6 +65,7 @@ export function stepToCommands(step: CommandStep, world: World, plan: LabInvento
 /** Whether the rejection of one of a step's commands only means that there is nothing to do. */
 export function isAlreadyDone(step: CommandStep, result: CommandResult): boolean {
   if (result.ok) return false;
+  if (isRedundantRequest(result)) return true;
   return withBehavior(step, (behavior) => behavior.isAlreadyDone?.(result.reason)) ?? false;
 }
 

@@ -52,11 +52,13 @@ export function runSetupSteps(level: CompiledLevel, seed: number): SetupResult {
  * Returns a level's world at time 0, after its setup steps have run at negative times. Throws if the setup
  * steps fail. Use `runSetupSteps` to find out why.
  */
-export const getInitialWorld = memoizeByLevelAndSeed((template: CompiledLevel, seed) => {
+export const getInitialWorld = memoizeByLevelAndSeed((template: CompiledLevel, seed): World => {
   const level = instantiateLevel(template, seed);
-  return level.past === null
-    ? withLevelServices(createWorld(toWorldSetup(level), seed), level)
-    : createWorldAfterSetup(level, seed);
+  const world: World =
+    level.past === null
+      ? withLevelServices(createWorld(toWorldSetup(level), seed), level)
+      : createWorldAfterSetup(level, seed);
+  return level.setup.followsProtocol ? world : { ...world, goal: { ...world.goal, hasEarlierLevel: true } };
 });
 
 /**

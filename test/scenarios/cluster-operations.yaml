@@ -32,7 +32,6 @@ cases:
     cites: [G-10, R-28]
     given: { nodes: [A, B] }
     steps:
-      - refused: { step: { run: 'cluster res "Cluster IP Address" /priv Address=10.1.0.99' }, code: 5023 }
       - offline: { resource: Cluster IP Address }
       - within: { time: 30s, expect: { resource: Cluster IP Address, state: Offline } }
       - expect: { resource: Cluster Name, state: Offline }

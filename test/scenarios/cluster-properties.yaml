@@ -92,7 +92,6 @@ cases:
       - within: { time: 10m, expect: { event: 1069, about: Fax } }
       - within: { time: 10m, expect: { resource: Fax, state: Failed } }
       - wait: 5m
-      - offline: { resource: Fax }
       - run: cluster res Fax /priv ServiceName=spooler
       - online: { resource: Fax }
       - within: { time: 30s, expect: { resource: Fax, state: Online } }

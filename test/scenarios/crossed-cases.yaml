@@ -162,10 +162,13 @@ cases:
       nodes: [A, B]
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }, { name: R2 }] }]
     steps:
-      - set: { resource: R1, possibleOwners: [B] }
-      - always: { for: 1m, expect: { group: G1, owner: A, state: Online } } # online resources keep running
+      - offline: { group: G1 }
+      - within: { time: 10s, expect: { group: G1, state: Offline } }
+      - set: { resource: R2, possibleOwners: [B] }
+      - online: { resource: R1 }
+      - within: { time: 10s, expect: { resource: R1, owner: A, state: Online } }
       - fail: R1
-      - within: { time: 20s, expect: { group: G1, owner: B, state: Online } }
+      - within: { time: 20s, expect: { resource: R1, owner: B, state: Online } }
 
   - id: R-52-no-start-where-it-may-not-run
     cites: [R-52]
@@ -173,11 +176,12 @@ cases:
       nodes: [A, B]
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }, { name: R2 }] }]
     steps:
-      - offline: { resource: R1 }
-      - within: { time: 10s, expect: { resource: R1, state: Offline } }
+      - offline: { group: G1 }
+      - within: { time: 10s, expect: { group: G1, state: Offline } }
       - set: { resource: R1, possibleOwners: [B] }
       - refused: { step: { online: { resource: R1 } }, code: owner.notPossible }
-      - expect: { group: G1, owner: A, state: Partially Online }
+      - online: { resource: R2 }
+      - within: { time: 10s, expect: { group: G1, owner: A, state: Partially Online } }
       - move: { group: G1, to: B }
       - within: { time: 10s, expect: { resource: R2, state: Online, owner: B } }
       - online: { resource: R1 }
@@ -300,7 +304,7 @@ cases:
       - fail: R1
       - wait: 30s
       - expect: { resource: R1, state: Online Pending }
-      - offline: { resource: R1 }
+      - offline: { group: G1 }
       - within: { time: 10s, expect: { resource: R1, state: Offline } }
       - always: { for: 10m, expect: { resource: R1, state: Offline, owner: A } }
 

@@ -152,7 +152,6 @@ cases:
       - online: { resource: N1 }
       - within: { time: 3m, expect: { resource: N1, state: Failed } }
       - expect: { event: 1207, source: ClusSvc, on: A, about: N1 }
-      - offline: { resource: N1 }
       - run: cluster res N1 /priv RequireKerberos=1
       - online: { resource: N1 }
       - within: { time: 1m, expect: { resource: N1, state: Online } }

@@ -161,7 +161,6 @@ cases:
       - online: { resource: S1 }
       - within: { time: 20s, expect: { event: 1053, source: ClusSvc, on: A, about: S1 } }
       - expect: { resource: S1, state: Failed }
-      - offline: { resource: S1 }
       - run: 'cluster res S1 /priv Path="C:\Public" MaxUsers=20'
       - online: { resource: S1 }
       - within: { time: 20s, expect: { resource: S1, state: Online } }

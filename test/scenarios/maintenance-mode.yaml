@@ -70,7 +70,7 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1 }, { name: D1, type: Physical Disk }] }]
     steps:
       - within: { time: 1m, expect: { group: G1, state: Online } }
-      - refused: { step: { run: "cluster res R1 /maint:on" }, code: 50 }
+      - refused: { step: { run: "cluster res R1 /maint:on" }, code: 1 }
       - offline: { resource: D1 }
       - within: { time: 1m, expect: { resource: D1, state: Offline } }
       - refused: { step: { run: "cluster res D1 /maint:on" }, code: resource.noMaintenance }

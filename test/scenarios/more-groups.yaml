@@ -64,9 +64,6 @@ cases:
     steps:
       - fail: R1
       - within: { time: 1s, expect: { group: G1, state: Failed } }
-      - offline: { resource: R1 }
-      - within: { time: 10s, expect: { resource: R1, state: Offline } }
-      - expect: { group: G1, state: Partially Online }
       - offline: { group: G1 }
       - within: { time: 10s, expect: { group: G1, state: Offline } }
 
@@ -244,8 +241,10 @@ cases:
       groups: [{ name: G1, owner: A, resources: [{ name: R1, restart: false }, { name: R2 }] }]
     steps:
       - fail: R1
-      - offline: { resource: R1 }
-      - within: { time: 10s, expect: { resource: R1, state: Offline } }
+      - offline: { group: G1 }
+      - within: { time: 10s, expect: { group: G1, state: Offline } }
+      - online: { resource: R2 }
+      - within: { time: 10s, expect: { resource: R2, state: Online } }
       - move: { group: G1, to: B }
       - within: { time: 20s, expect: { resource: R2, state: Online, owner: B } }
       - always: { for: 2m, expect: { resource: R1, state: Offline, owner: B } }

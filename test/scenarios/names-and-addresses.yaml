@@ -5,11 +5,10 @@ cases:
     cites: [I-14, I-15, I-21]
     given: &twoNodes { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100 }] }
     steps:
-      - refused: { step: &newAddress { run: 'cluster res "IP (EVS1)" /priv Address=10.1.1.77' } }
       - &addressOffline { offline: { resource: IP (EVS1) } }
       - &isAddressOffline { within: { time: 3m, expect: { resource: IP (EVS1), state: Offline } } }
       - expect: { resource: SA (EVS1), state: Offline }
-      - *newAddress
+      - &newAddress { run: 'cluster res "IP (EVS1)" /priv Address=10.1.1.77' }
       - &online { online: { group: EVS1 } }
       - &isOnline { within: { time: 4m, expect: { group: EVS1, state: Online } } }
       - run: nslookup EVS1 | find "10.1.1.77"

@@ -15,8 +15,8 @@ cases:
       - expect: { group: G1, owner: B, state: Online }
       - move: { group: G1, to: A }
       - within: { time: 10s, expect: { group: G1, owner: A, state: Online } }
-      - refused: { step: { move: { group: G1, to: C } }, code: 5050 }
-      - refused: { step: { move: { group: G1, to: D } }, code: 5050 }
+      - refused: { step: { move: { group: G1, to: C } }, code: 5005 }
+      - refused: { step: { move: { group: G1, to: D } }, code: 5005 }
 
   - id: N-3-a-paused-node-keeps-up-with-the-database
     cites: [N-3, N-6, G-12]
@@ -120,13 +120,12 @@ cases:
       - expect: { quorum: {}, owner: A, held: true }
       - expect: { group: Cluster Group, owner: A, state: Online }
 
-  - id: N-13-pausing-twice-and-resuming-twice-are-refused
+  - id: N-13-resuming-twice-is-refused
     cites: [N-13, N-19]
     given: { nodes: [A, B] }
     steps:
       - run: { line: "cluster node B /pause", on: A }
       - expect: { node: B, state: Paused }
-      - refused: { step: { pause: B }, code: 5050 }
       - run: { line: "cluster node B /resume", on: A }
       - expect: { node: B, state: Up }
       - refused: { step: { resume: B }, code: 5058 }

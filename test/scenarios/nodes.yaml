@@ -21,7 +21,7 @@ cases:
       - pause: B
       - fault: { kind: power, node: A }
       - wait: 5m
-      - expect: { group: G1, ownerNot: B, stateNot: Online }
+      - expect: { group: G1, owner: B, state: Offline }
       - resume: B
       - within: { time: 30s, expect: { group: G1, owner: B, state: Online } }
 

@@ -65,7 +65,6 @@ cases:
       - wait: 15m
       - expect: { node: A, state: Up }
       - expect: { resource: Cluster IP Address, state: Failed }
-      - offline: { resource: Cluster IP Address }
       - run: cluster res "Cluster IP Address" /priv SubnetMask=255.255.128.0
       - online: { group: Cluster Group }
       - within: { time: 30s, expect: { group: Cluster Group, state: Online } }

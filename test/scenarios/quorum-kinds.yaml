@@ -98,7 +98,7 @@ cases:
       groups:
         - { name: G1, owner: A, resources: [{ name: DR, type: Physical Disk }, { name: R1 }] }
     steps:
-      - refused: { step: { run: cluster /quorum:R1 }, code: 5021 }
+      - refused: { step: { run: cluster /quorum:R1 }, code: 5025 }
       - offline: { resource: DR }
       - within: { time: 10s, expect: { resource: DR, state: Offline } }
       - refused: { step: { run: cluster /quorum:DR }, code: 5004 }

@@ -15,7 +15,7 @@ cases:
       - fault: { kind: monitorCrash, node: A } # the resource restarted in a separate monitor
       - always: { for: 1m, expect: { resource: R1, state: Online } }
 
-  - id: R-28-private-properties-want-the-resource-offline
+  - id: R-28-kerberos-requires-an-offline-resource
     cites: [R-28]
     given:
       nodes: [A, B]
@@ -24,10 +24,10 @@ cases:
           owner: A
           resources: [{ name: IP1, type: IP Address }, { name: NN1, type: Network Name, dependsOn: [IP1] }]
     steps:
-      - refused: { step: { set: { resource: NN1, requireDns: true } }, code: resource.notOffline }
+      - refused: { step: { run: cluster res NN1 /priv RequireKerberos=1 }, code: resource.notOffline }
       - offline: { resource: NN1 }
       - within: { time: 10s, expect: { resource: NN1, state: Offline } }
-      - set: { resource: NN1, requireDns: true }
+      - run: cluster res NN1 /priv RequireKerberos=1
       - online: { resource: NN1 }
       - within: { time: 10s, expect: { resource: NN1, state: Online } }
 

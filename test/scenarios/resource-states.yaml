@@ -106,7 +106,7 @@ cases:
       - online: { resource: R1 }
       - wait: 30s
       - expect: { resource: R1, state: Online Pending }
-      - offline: { resource: R1 }
+      - offline: { group: G1 }
       - within: { time: 10s, expect: { resource: R1, state: Offline } }
       - always: { for: 5m, expect: { resource: R1, state: Offline } }
       - expect: { event: 1069, about: R1, since: start, count: 0 }

@@ -72,4 +72,4 @@ cases:
       - refused: { step: { run: 'cluster res T1 /create /group:G1 /type:"Tape Library"' }, code: 5079 }
       - run: cluster restype "Tape Library" /delete
       - refused: { step: { run: 'cluster res T1 /create /group:G1 /type:"Tape Library"' }, code: 5078 }
-      - refused: { step: { run: cluster restype "Generic Application" /delete }, code: 50 }
+      - refused: { step: { run: cluster restype "Generic Application" /delete }, code: 145 }

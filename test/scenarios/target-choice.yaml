@@ -127,8 +127,8 @@ cases:
       - fail: R1
       - within: { time: 20s, expect: { group: G1, owner: E, state: Online } }
       - refused: { step: { move: { group: G1, to: C } }, code: owner.notPossible }
-      - refused: { step: { move: { group: G1, to: B } }, code: 5050 }
-      - refused: { step: { move: { group: G1, to: D } }, code: 5050 }
+      - refused: { step: { move: { group: G1, to: B } }, code: 70 }
+      - refused: { step: { move: { group: G1, to: D } }, code: 5005 }
 
   - id: P-21-a-node-with-a-like-group-is-passed-over
     cites: [P-6, P-21]
@@ -218,7 +218,7 @@ cases:
     steps:
       - fault: { kind: power, node: B }
       - within: { time: 12s, expect: { node: B, state: Down } }
-      - always: { for: 10m, expect: { group: G1, owner: B, state: Offline } }
+      - always: { for: 10m, expect: { group: G1, ownerNot: B, state: Offline } }
       - heal: { kind: power, node: B }
       - within: { time: 3m, expect: { group: G1, owner: B, state: Online } }
 

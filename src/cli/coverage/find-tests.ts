@@ -39,7 +39,7 @@ export function findTestsByFact(): Result<TestsByFact, readonly LevelError[]> {
 
 /** Extracts `N-7` from a scenario name such as `N-7-paused-node-is-no-target`. */
 const idsInName = (name: string): readonly string[] =>
-  /^(?:GX|HW|WS|F2|[A-Z])-\d+[a-z]?(?=-|$)/.exec(name) ?? [];
+  /^(?:CM|GX|HW|WS|F2|[A-Z])-\d+[a-z]?(?=-|$)/.exec(name) ?? [];
 
 function filesIn(folder: string, pattern: RegExp): readonly string[] {
   if (!existsSync(folder)) return [];

@@ -28,7 +28,8 @@ export function findFactCitations(source: string): readonly Citation[] {
   return citations;
 }
 
-const idsIn = (text: string): readonly string[] => text.match(/\b(?:GX|HW|WS|F2|[A-Z])-\d+[a-z]?\b/g) ?? [];
+const idsIn = (text: string): readonly string[] =>
+  text.match(/\b(?:CM|GX|HW|WS|F2|[A-Z])-\d+[a-z]?\b/g) ?? [];
 
 /** Classifies the call whose first argument starts at `from`. Returns null if it is not a test call. */
 function callBefore(source: string, from: number): 'test' | 'skipped' | null {

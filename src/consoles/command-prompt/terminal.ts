@@ -7,6 +7,7 @@ import {
   type PromptOutputItem,
   type Shell,
   type ShellState,
+  submitPlannedCommand,
 } from '#prompt';
 import type { Session } from '#session';
 import { createPipedTextFormatter } from './prompt-reader.ts';
@@ -162,7 +163,7 @@ function runChain(
     next = print(next, run.opening);
     const results: CommandResult[] = [];
     for (const command of run.commands) {
-      results.push(session.submit(command));
+      results.push(submitPlannedCommand(session.frame().world, command, (one) => session.submit(one)));
       if (results.at(-1)?.ok === false) break;
     }
     const { world } = session.frame();

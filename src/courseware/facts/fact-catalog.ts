@@ -23,6 +23,7 @@ import hardware from './subjects/hardware.json' with { type: 'json' };
 import hardwareRepair from './subjects/hardware-repair.json' with { type: 'json' };
 import limits from './subjects/limits.json' with { type: 'json' };
 import loadBalancing from './subjects/load-balancing.json' with { type: 'json' };
+import managementProtocol from './subjects/management-protocol.json' with { type: 'json' };
 import networkFailures from './subjects/network-failures.json' with { type: 'json' };
 import networks from './subjects/networks.json' with { type: 'json' };
 import nlbAdministration from './subjects/nlb-administration.json' with { type: 'json' };
@@ -55,6 +56,16 @@ export interface Fact {
   readonly sources: readonly string[];
   /** Qualifies the evidence, for example by identifying the part that has no source. */
   readonly note?: string;
+  readonly protocol?: ProtocolRule;
+}
+
+/** The place of a rule in [MS-CMRP]. */
+export interface ProtocolRule {
+  readonly method: string;
+  /** The section numbers by protocol version, for the versions in which a trainee can observe the rule. */
+  readonly sections: Readonly<Partial<Record<'2' | '3', string>>>;
+  /** What the simulator does instead. */
+  readonly departure?: { readonly versions: readonly number[]; readonly text: string };
 }
 
 /** Facts that require either a test or an exemption in `reasons.json`. */
@@ -94,6 +105,7 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...dynamicQuorum,
   ...currentClusterOperations,
   ...currentClusterModel,
+  ...managementProtocol,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
@@ -140,6 +152,7 @@ export const FACT_SUBJECTS: Readonly<Record<string, string>> = {
   F: 'Failures',
   F2: 'Additional failures',
   C: 'cluster.exe',
+  CM: 'Cluster management protocol',
   U: 'Cluster Administrator',
   J: 'NLB networking',
   O: 'Active Directory',

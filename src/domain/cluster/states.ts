@@ -68,6 +68,13 @@ export function groupState(world: World, group: Group): GroupState {
   return states.includes('Online') ? 'Partially Online' : 'Offline';
 }
 
+/** Whether the resource is Offline or Failed, which are the states in which it can be reconfigured. */
+export const isResourceStopped = (world: World, id: ResourceId): boolean =>
+  ['Offline', 'Failed'].includes(resourceState(world, id));
+
+export const isResourcePending = (world: World, id: ResourceId): boolean =>
+  resourceState(world, id).endsWith('Pending');
+
 /** Whether the group is being moved, brought online or taken offline. */
 export function isGroupBusy(world: World, group: GroupId): boolean {
   return chartStatePath(world, groupChartId(group)) !== 'idle';

@@ -124,6 +124,8 @@ export interface Group {
    * administrator brings it or one of its resources online.
    */
   readonly keptOffline?: boolean;
+  /** The failed owner of a group that waits, offline, on a node that cannot run it (CM-29, CM-57). */
+  readonly formerOwner?: NodeId;
 }
 
 /**
@@ -202,6 +204,8 @@ export interface Resource {
   /** The times of the failures that count toward the restart threshold. */
   readonly failures: readonly SimTime[];
   readonly parameters: ResourceParameters;
+  /** Changes that were stored while the resource was online. They apply when it next starts (CM-33). */
+  readonly pendingParameters?: ResourceParameters;
   readonly behaviour: ScriptedResourceBehavior | null;
   readonly ailment: ResourceProcessFault | null;
   /**

@@ -10,6 +10,10 @@ export function rejectIf(condition: boolean, reason: ReasonCode, params: ReasonP
   return condition ? (rejectedResult(reason, params) as CheckResult) : null;
 }
 
+/** Gives a rejection its own error number, if the operation rejects for the same reason with several numbers. */
+export const withErrorCode = (errorCode: number, check: CheckResult): CheckResult =>
+  check && { ...check, errorCode };
+
 /**
  * Returns the first rejection, or allows the command if all checks pass. List checks in the order in which
  * the real product reports errors.

@@ -2,6 +2,7 @@ import type { z } from 'zod/mini';
 import type { Actor } from '#kernel';
 import type { RuleViolation } from '../run/conduct/unsafe-act.ts';
 import type { Generation } from './generation.ts';
+import type { ErrorCodes } from './protocol.ts';
 import type { CommandResult, ReasonCode } from './reasons.ts';
 import type { Tx } from './tx.ts';
 import type { Entities, World } from './world.ts';
@@ -52,6 +53,8 @@ export interface CommandSpec<C extends BaseCommand> {
   readonly writesDatabase?: true;
   /** Validates the command without changing the world. */
   readonly query: (world: World, command: C) => CommandResult;
+  /** The error numbers that [MS-CMRP] specifies for this operation's rejections. */
+  readonly errorCodes?: ErrorCodes;
   /** Applies the command. Called only immediately after `query` has allowed it. */
   readonly execute: (tx: Tx, command: C) => void;
   /** Returns the rule of safe work that the command would break. Called only after `query` has allowed it. */

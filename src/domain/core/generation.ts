@@ -1,4 +1,5 @@
 import { hours } from '#kernel';
+import type { ProtocolRules } from './protocol.ts';
 
 /** The differences between generations of Windows clustering. No other code checks the version. */
 export interface GenerationRules {
@@ -34,6 +35,9 @@ export interface GenerationRules {
   readonly rejoinsAfterDetection: boolean;
   /** Whether the Cluster service has the start switches that repair a quorum resource, such as `/resetquorumlog`. */
   readonly hasQuorumRepairSwitches: boolean;
+  /** Whether a node that was evicted while it was down clears its configuration when it starts (N-28). */
+  readonly cleansUpEvictedNodes: boolean;
+  readonly protocol: ProtocolRules;
   readonly resourceDefaults: { readonly restartThreshold: number; readonly retryPeriodMs: number | null };
   /** Whether a failed resource is retried after every retry period, instead of only once. */
   readonly repeatsRetries: boolean;
@@ -61,6 +65,16 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     keepsTryingToJoin: false,
     rejoinsAfterDetection: false,
     hasQuorumRepairSwitches: true,
+    cleansUpEvictedNodes: true,
+    protocol: {
+      version: 2,
+      changesDependenciesOnline: false,
+      changesGroupAcrossNodes: false,
+      pinsOwnerOfActiveGroup: true,
+      failsPendingResources: false,
+      renamesClusterOnline: true,
+      persistsMaintenanceMode: false,
+    },
     resourceDefaults: { restartThreshold: 3, retryPeriodMs: null }, // R-40, R-42
     repeatsRetries: false, // R-19
     defaultFailoverThreshold: { stored: 10, limit: () => 10 }, // P-1
@@ -84,6 +98,16 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
     keepsTryingToJoin: true,
     rejoinsAfterDetection: true,
     hasQuorumRepairSwitches: false,
+    cleansUpEvictedNodes: false,
+    protocol: {
+      version: 3,
+      changesDependenciesOnline: true,
+      changesGroupAcrossNodes: true,
+      pinsOwnerOfActiveGroup: false,
+      failsPendingResources: true,
+      renamesClusterOnline: false,
+      persistsMaintenanceMode: true,
+    },
     resourceDefaults: { restartThreshold: 1, retryPeriodMs: hours(1) }, // WS-63
     repeatsRetries: true,
     defaultFailoverThreshold: { stored: 0xffffffff, limit: (nodes) => nodes - 1 }, // WS-64

@@ -187,6 +187,23 @@ export const reasonCodes = [
   'resource.hasDependents',
   'resource.otherGroup',
   'resource.cycle',
+  'resource.dependencyExists',
+  'resource.dependencyUnknown',
+  'resource.providerStopped',
+  'resource.pending',
+  'resource.failed',
+  'resource.sameGroup',
+  'resource.groupOnOtherNode',
+  'resource.inMaintenance',
+  'resource.parametersStored',
+  'owner.alreadyPossible',
+  'owner.notListed',
+  'owner.inUse',
+  'node.alreadyPaused',
+  'node.notCleanedUp',
+  'quorum.hasDependents',
+  'network.priorityNotInternal',
+  'drain.inProgress',
   'resource.dependencyMissing',
   'resource.tooManyOfType',
   'resource.noMaintenance',
@@ -605,7 +622,13 @@ export interface Reason {
  */
 export type CommandResult =
   | { readonly ok: true; readonly warnings: readonly Reason[]; readonly simSeconds?: number }
-  | { readonly ok: false; readonly reason: ReasonCode; readonly params: ReasonParams };
+  | {
+      readonly ok: false;
+      readonly reason: ReasonCode;
+      readonly params: ReasonParams;
+      /** The Windows error number, if the command's spec declares one for the reason. */
+      readonly errorCode?: number;
+    };
 
 /** The result of a command that is accepted without warnings. */
 export const acceptedResult: CommandResult = { ok: true, warnings: [] };

@@ -5,3 +5,10 @@ export const beganBeforeHandover = ({ goal }: World): boolean => goal.handover =
 
 /** Whether the run began under rules version 14 or earlier, which checked constraints only on events. */
 export const beganBeforeVersion15 = ({ goal }: World): boolean => goal.beganUnder === undefined;
+
+/**
+ * Whether the refusals that rules version 15 took from [MS-CMRP] are waived. The steps of a level that an
+ * earlier release stored can depend on their absence, and so can any level's setup steps, which precede the run.
+ */
+export const isExemptFromProtocol = (world: World): boolean =>
+  beganBeforeVersion15(world) || world.goal.hasEarlierLevel === true;

@@ -1,4 +1,5 @@
 import { getGenerationRules, isAvailableIn } from '../core/generation.ts';
+import { ERROR_SUCCESS } from '../core/protocol.ts';
 import { type CommandResult, rejectedResult } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
@@ -11,5 +12,14 @@ export function validateCommand(world: World, command: Command): CommandResult {
     return rejectedResult('command.otherGeneration', { product: getGenerationRules(world).productName });
   if (spec.writesDatabase === true && world.cluster?.quorumLog.diskFull === true)
     return rejectedResult('quorum.databaseFull');
-  return spec.query(world, command as never);
+  const result = spec.query(world, command as never);
+  if (result.ok || result.errorCode !== undefined) return result;
+  const declared = spec.errorCodes?.[result.reason];
+  const errorCode =
+    typeof declared === 'object' ? declared[getGenerationRules(world).protocol.version] : declared;
+  return errorCode === undefined ? result : { ...result, errorCode };
 }
+
+/** Whether a command was rejected only because the state that it asks for already exists. */
+export const isRedundantRequest = (result: CommandResult): boolean =>
+  !result.ok && result.errorCode === ERROR_SUCCESS;

@@ -1,4 +1,5 @@
 import { isNodeOperational } from '../cluster/connectivity.ts';
+import { getServingNode } from '../cluster/groups/waiting-groups.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { ServiceId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
@@ -78,8 +79,8 @@ function findResumedInterval(
   const earlier = hasShrunk || hasRecovered ? findInterruptedInterval(world, service, open) : null;
   if (earlier === null || affected > getLossWeightedUserCount(earlier) || isLatentFault(world, open.cause))
     return null;
-  const owner = findServiceGroup(world, service)?.owner;
-  const isHosted = owner !== undefined && isNodeOperational(world, owner);
+  const group = findServiceGroup(world, service);
+  const isHosted = group !== undefined && isNodeOperational(world, getServingNode(group));
   const neededRepair = earlier.kind !== 'detection' && earlier.kind !== 'failover';
   return (hasShrunk || (isHosted && neededRepair)) && !isRepairedFault(world, earlier.cause) ? earlier : null;
 }

@@ -46,6 +46,8 @@ export interface Goal {
   readonly brokenConstraints?: readonly number[];
   /** The rules version under which the run began. Absent if that was version 14 or earlier. */
   readonly beganUnder?: number;
+  /** Present if the level was compiled by a release up to 1.0.0. See `isExemptFromProtocol`. */
+  readonly hasEarlierLevel?: true;
   /** Present if the run began in an earlier release, whose medals depended on downtime and causes alone. */
   readonly usesEarlierScoring?: true;
   /** Absent if the run began under rules version 12 or earlier, so that the handover does not apply to it. */

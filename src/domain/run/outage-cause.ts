@@ -1,5 +1,6 @@
 import { serializeCanonical } from '#kernel';
 import { isNodeOperational } from '../cluster/connectivity.ts';
+import { getServingNode } from '../cluster/groups/waiting-groups.ts';
 import { quorumResource } from '../cluster/members.ts';
 import type { Group } from '../cluster/world.ts';
 import type { Cause, DomainEvent } from '../core/domain-event.ts';
@@ -30,7 +31,7 @@ const hasJustFailed = (tx: Tx, group: Group): boolean =>
   listLatestEvents(tx).some(({ type, data }) =>
     type === 'resource.failed'
       ? data.group === group.name
-      : nodeFailures.includes(type) && !isNodeOperational(tx.world, group.owner),
+      : nodeFailures.includes(type) && !isNodeOperational(tx.world, getServingNode(group)),
   );
 
 const latentFailures = new Set(Object.values(faultSpecs).flatMap(({ latentFailure }) => latentFailure ?? []));

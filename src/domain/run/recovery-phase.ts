@@ -2,6 +2,7 @@ import { getNlbPhase } from '../balancing/hosts.ts';
 import { hasUnreachableMembers, isNodeOperational } from '../cluster/connectivity.ts';
 import { isWaitingForQuorum } from '../cluster/dynamic-quorum/state.ts';
 import { shouldBeOnline } from '../cluster/groups/persistent-state.ts';
+import { getServingNode } from '../cluster/groups/waiting-groups.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import { groupState, isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
 import { groupChartId } from '../core/charts.ts';
@@ -37,10 +38,10 @@ export function isClusterRecovering(world: World, service: ServiceId): boolean {
   // Without a running member, arbitration is only another attempt to form the cluster.
   if (getNlbPhase(world) === 'converging' || ((regroup || quorumBusy) && canDetectFailure(world)))
     return true;
-  if (!isRunningAsClusterMember(world, group.owner)) {
-    if (isWaitingForQuorum(world, group.owner)) return isAnyServiceReturning(world);
+  if (!isRunningAsClusterMember(world, getServingNode(group))) {
+    if (isWaitingForQuorum(world, getServingNode(group))) return isAnyServiceReturning(world);
     const awaitsDetection = getGenerationRules(world).rejoinsAfterDetection && hasUnreachableMembers(world);
-    return !awaitsDetection && isServiceRestarting(world, group.owner);
+    return !awaitsDetection && isServiceRestarting(world, getServingNode(group));
   }
   if (activity === 'goingOffline') return false;
   // A group with a failed resource is shown as Failed even while the cluster restarts that resource.

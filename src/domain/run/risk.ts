@@ -1,6 +1,7 @@
 import { listActiveNlbHostIds } from '../balancing/hosts.ts';
 import { findNicOnNetwork, listOperationalMemberIds, networkState } from '../cluster/connectivity.ts';
 import { survivesAnyCrash } from '../cluster/dynamic-quorum/majority.ts';
+import { getServingNode } from '../cluster/groups/waiting-groups.ts';
 import { listClusterNodes, quorumResource } from '../cluster/members.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
 import { countVotesAboveMajority } from '../cluster/membership/quorum-votes.ts';
@@ -71,7 +72,7 @@ function lacksFailoverTarget(world: World, service: ScoredService): boolean {
   const disks = disksOf(world, service);
   return !listClusterNodes(world).some(
     (node) =>
-      node.id !== group.owner &&
+      node.id !== getServingNode(group) &&
       isUp(world, node) &&
       owners.includes(node.id) &&
       getServiceRules(service).canHost(world, service, node) &&

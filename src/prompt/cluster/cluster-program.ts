@@ -1,4 +1,4 @@
-import type { NodeId, World } from '#domain';
+import type { ComputerNode, World } from '#domain';
 import {
   activeClusterName,
   clusterNameResource,
@@ -56,7 +56,8 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   // Only the password can be changed on several clusters at once (O-22).
   const names = main === 'changePass' ? (line.cluster?.split(',') ?? [null]) : [line.cluster];
   if (!spec.withoutCluster.includes(main)) {
-    if (!names.every((name) => isClusterReachable(world, local.name, name))) return systemErrorResponse(1722);
+    if (!names.every((name) => findConnectedNode(world, local.name, name) !== undefined))
+      return systemErrorResponse(1722);
     const user = loggedOnUser(local);
     // The engine checks the permissions for adding a node, on every computer that is involved (L-47).
     if (main !== 'addNodes' && user !== null && !isLocalAdministrator(world, local, user))
@@ -66,9 +67,10 @@ export const clusterProgram: Program = ({ world, at, words }) => {
       return systemErrorResponse(5);
   } else if (line.object === 'node' && !isKnownClusterName(world, line.cluster))
     return systemErrorResponse(1722);
+  const connectedNode = (findConnectedNode(world, local.name, line.cluster) ?? local).name;
   const ignored = uses.filter(([id]) => spec.options[id]?.noEffectOn?.includes(main) === true);
   return withNoEffectNote(
-    action({ world, at, local, name: line.name, cluster: line.cluster, uses }),
+    action({ world, at, local, connectedNode, name: line.name, cluster: line.cluster, uses }),
     ignored.map(([, { word }]) => `/${word}`),
   );
 };
@@ -95,28 +97,29 @@ const namesHost = (world: World, name: string | null | undefined, typed: string)
   typeof name === 'string' && [name, `${name}.${world.directory.domain}`].some((one) => sameName(one, typed));
 
 /**
- * Whether the cluster is reachable through the name or address of a node or virtual server, or locally if
- * there is no name (C-12).
+ * Returns the node that answers to the name or address of a node or virtual server, or the local one if there
+ * is no name. Returns undefined if the cluster is not reachable in that way (C-12).
  */
-function isClusterReachable(world: World, local: string, typed: string | null): boolean {
+function findConnectedNode(world: World, local: string, typed: string | null): ComputerNode | undefined {
   const host = typed === null || LOCAL_HOST.test(typed) ? local : typed;
   const isHost = (name?: string | null): boolean => namesHost(world, name, host);
   const node = rows(world, 'node').find(
     (row) => isHost(row.name) || nicsOf(world, row).some(({ address }) => address === host),
   );
   const from = findNodeByName(world, local);
-  const allowsRpc = (to?: NodeId): boolean =>
-    from === undefined || to === undefined || !isBlockedByFirewall(world.surroundings, 'rpc', from.id, to); // K-19
-  if (node !== undefined)
-    return (
-      world.cluster !== null && node.clusterMember && isNodeOperational(world, node.id) && allowsRpc(node.id)
-    );
-  if (listOperationalMemberIds(world).length === 0) return false;
-  if (clusterNameResource(world) === undefined && isHost(activeClusterName(world))) return true;
-  return rows(world, 'resource').some(
-    (row) =>
-      (isHost(getActiveNetworkName(row)) || row.parameters.address === host) &&
-      resourceState(world, row.id) === 'Online' &&
-      allowsRpc(world.entities.group[row.group]?.owner),
-  );
+  const allowsRpc = (to: ComputerNode): boolean =>
+    from === undefined || !isBlockedByFirewall(world.surroundings, 'rpc', from.id, to.id); // K-19
+  if (node !== undefined) {
+    const isServing = world.cluster !== null && node.clusterMember && isNodeOperational(world, node.id);
+    return isServing && allowsRpc(node) ? node : undefined;
+  }
+  const [member] = listOperationalMemberIds(world);
+  if (member === undefined) return undefined;
+  if (clusterNameResource(world) === undefined && isHost(activeClusterName(world)))
+    return world.entities.node[member];
+  return rows(world, 'resource')
+    .filter((row) => isHost(getActiveNetworkName(row)) || row.parameters.address === host)
+    .filter(({ id }) => resourceState(world, id) === 'Online')
+    .flatMap(({ group }) => world.entities.node[world.entities.group[group]?.owner ?? 'node:'] ?? [])
+    .find(allowsRpc);
 }

@@ -6,6 +6,7 @@ import {
   findNodeByName,
   findResourceByName,
   getQuorumFolder,
+  isInternalNetwork,
   runningJobs,
   sameName,
 } from '#domain/selectors';
@@ -222,7 +223,7 @@ function quorum(call: SubcommandCall): ProgramResponse {
   const fields = {
     type: 'setQuorum',
     resource,
-    ...(size === undefined ? {} : { maxLogSizeKb: Number(size) }),
+    ...(size === undefined ? {} : { maxLogSizeKb: Number(size) || DEFAULT_QUORUM_LOG_KB }),
   };
   const value = path?.replace(/\\?$/, '\\');
   const row = findResourceByName(world, resource);
@@ -263,7 +264,10 @@ function quorumTable(world: World): ProgramResponse {
 }
 
 function priorities(world: World): readonly string[] {
-  return (world.cluster?.networkPriority ?? []).map((id) => world.entities.network[id]?.name ?? '');
+  return (world.cluster?.networkPriority ?? [])
+    .flatMap((id) => world.entities.network[id] ?? [])
+    .filter(isInternalNetwork)
+    .map(({ name }) => name);
 }
 
 function setPriority(call: SubcommandCall): ProgramResponse {
@@ -271,7 +275,7 @@ function setPriority(call: SubcommandCall): ProgramResponse {
     (name) => findNetworkByName(call.world, name)?.name ?? name,
   );
   return commandResponse({
-    commands: [{ type: 'setNetworkPriority', networks: [...networks] }],
+    commands: [{ type: 'setNetworkPriority', networks: [...networks], internalOnly: true }],
     opening: [messageLine('cluster.settingPriority')],
     getOutput: (world) => [messageLine('listing.netPriority'), blankLine, ...priorities(world).map(rawLine)],
   });

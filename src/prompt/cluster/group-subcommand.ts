@@ -58,7 +58,13 @@ export const groupSubcommand: SubcommandSpec = {
         issueCommand(
           call,
           name,
-          { type: 'createGroup', group: name, description: '', preferredOwners: [] },
+          {
+            type: 'createGroup',
+            group: name,
+            description: '',
+            preferredOwners: [],
+            owner: call.connectedNode,
+          },
           'creating',
         ),
       ),

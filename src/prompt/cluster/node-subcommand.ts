@@ -132,7 +132,7 @@ function change(
   const node = findNodeByName(call.world, typed);
   const name = node?.name ?? typed;
   return commandResponse({
-    commands: [{ type, node: name }],
+    commands: [type === 'evictNode' ? { type, node: name, evenIfActive: true } : { type, node: name }],
     opening: [messageLine(opening, { name })],
     ...parseWaitOption(call, () => true),
     tellsWarnings: true,

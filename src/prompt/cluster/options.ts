@@ -39,6 +39,8 @@ export interface SubcommandCall {
   readonly at: ShellState;
   /** The server that the command prompt is running on. */
   readonly local: ComputerNode;
+  /** The node that receives the request. */
+  readonly connectedNode: string;
   readonly name: string | null;
   /** The cluster name as typed, or null for the local server's cluster. */
   readonly cluster: string | null;

@@ -99,12 +99,10 @@ export function setProperties<Row, Patch>(
   );
   const fields = target.toCommands?.(mergePatches(patches)) ?? ok([]);
   if (!fields.ok) return fields.error;
-  const changesParameters = fields.value.some((one) => 'parameters' in one && !('dependsOn' in one));
   return issueCommands([...fields.value, ...storeCommands(target.object, stored)], {
     opening: [messageLine('property.setting', { name: target.label })],
     getOutput: (world) => [...(target.getOutput?.(world) ?? []), ...storedOnlyNote(storedOnly)],
-    // A private property that requires an offline resource fails with "not in the correct state" (C-11, O-2).
-    mapErrorCode: (code) => (code === 5019 && changesParameters ? 5023 : code),
+    tellsWarnings: true,
   });
 }
 

@@ -4,8 +4,9 @@ import {
   findNodeByName,
   findResourceByName,
   findResourceTypeByName,
+  getStoredParameters,
 } from '#domain/selectors';
-import { err, ok, type Result } from '#kernel';
+import { ok } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,
@@ -15,19 +16,13 @@ import {
   tryBuildCommand,
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
-import { nodeName, resourceTable } from './listings.ts';
+import { resourceTable } from './listings.ts';
 import { getOptionValue, getOptionValues, hasOption, type SubcommandCall } from './options.ts';
 import { getPrivatePropertySpecs } from './private-properties.ts';
 import { type PropertyTable, parsePropertyChanges } from './properties.ts';
 import { mergePatches, type PropertyTarget } from './property-commands.ts';
 import { commonProperties, type ResourcePatch } from './resource-properties.ts';
 import { storedOnlyNote, storedOnlyProperties } from './stored-only.ts';
-
-/**
- * All resource changes on one command line. They are sent as one command, as they are from the property
- * sheet.
- */
-type ResourceEdit = { -readonly [K in keyof ResourcePatch]: ResourcePatch[K] };
 
 function getPropertyTable(name: string, type: ResourceTypeName): PropertyTable<Resource, ResourcePatch> {
   return {
@@ -37,51 +32,25 @@ function getPropertyTable(name: string, type: ResourceTypeName): PropertyTable<R
   };
 }
 
-/** Adds the owner and dependency options to the property changes. */
-function parseResourceEdit(
-  call: SubcommandCall,
-  patch: ResourcePatch,
-  row: Resource | null,
-): Result<ResourceEdit, ProgramResponse> {
-  const edit: ResourceEdit = { ...patch };
-  const owners = ownersOf(call, row);
-  if (!owners.ok) return owners;
-  if (owners.value !== null) edit.possibleOwners = [...owners.value];
-  const dependsOn = dependenciesOf(call, row);
-  if (!dependsOn.ok) return dependsOn;
-  if (dependsOn.value !== null) edit.dependsOn = [...dependsOn.value];
-  return ok(edit);
-}
+const listOptions = {
+  addOwner: 'addOwner',
+  removeOwner: 'removeOwner',
+  addDep: 'addDependency',
+  removeDep: 'removeDependency',
+} as const;
 
-function ownersOf(
-  call: SubcommandCall,
-  row: Resource | null,
-): Result<readonly string[] | null, ProgramResponse> {
-  if (!hasOption(call, 'addOwner') && !hasOption(call, 'removeOwner')) return ok(null);
-  const { world } = call;
-  const canonicalName = (node: string): string => findNodeByName(world, node)?.name ?? node;
-  const added = getOptionValues(call, 'addOwner').map(canonicalName);
-  const removed = getOptionValues(call, 'removeOwner').map(canonicalName);
-  const before = (row?.possibleOwners ?? []).map((id) => nodeName(world, id));
-  if (added.some((name) => before.includes(name))) return err(systemErrorResponse(5010));
-  const missing = removed.find((name) => !before.includes(name));
-  if (missing !== undefined) return err(systemErrorResponse(5042));
-  return ok([...before.filter((name) => !removed.includes(name)), ...added]);
-}
-
-function dependenciesOf(
-  call: SubcommandCall,
-  row: Resource | null,
-): Result<readonly string[] | null, ProgramResponse> {
-  if (!hasOption(call, 'addDep') && !hasOption(call, 'removeDep')) return ok(null);
-  const { world } = call;
-  const canonicalName = (name: string): string => findResourceByName(world, name)?.name ?? name;
-  const added = getOptionValues(call, 'addDep').map(canonicalName);
-  const removed = getOptionValues(call, 'removeDep').map(canonicalName);
-  const before = (row?.dependsOn ?? []).map((id) => world.entities.resource[id]?.name ?? '');
-  if (added.some((name) => before.includes(name))) return err(systemErrorResponse(5003));
-  if (removed.some((name) => !before.includes(name))) return err(systemErrorResponse(5002));
-  return ok([...before.filter((name) => !removed.includes(name)), ...added]);
+/** Returns the command fields for the owner and dependency options, with the case of known names corrected. */
+function parseListChanges(call: SubcommandCall): ResourcePatch {
+  const canonicalName = (option: string, name: string): string =>
+    (option.endsWith('Owner') ? findNodeByName : findResourceByName)(call.world, name)?.name ?? name;
+  return Object.fromEntries(
+    Object.entries(listOptions)
+      .filter(([option]) => hasOption(call, option))
+      .map(([option, field]) => [
+        field,
+        getOptionValues(call, option).map((name) => canonicalName(option, name)),
+      ]),
+  );
 }
 
 /** Describes a resource for the options that modify it, such as `/prop`, `/priv` and `/adddep`. */
@@ -93,12 +62,11 @@ export function toPropertyTarget(
   return {
     ...getPropertyTable(name, row.resourceType),
     label: name,
-    row,
+    row: { ...row, parameters: getStoredParameters(row) },
     toCommands: (patch) => {
-      const edit = parseResourceEdit(call, patch, row);
-      if (!edit.ok) return edit;
-      const isEmpty = Object.keys(edit.value).length === 0;
-      return ok(isEmpty ? [] : [{ type: 'setResourceProperties', resource: name, ...edit.value }]);
+      const edit = { ...patch, ...parseListChanges(call) };
+      const isEmpty = Object.keys(edit).length === 0;
+      return ok(isEmpty ? [] : [{ type: 'setResourceProperties', resource: name, ...edit }]);
     },
     getOutput: (world) => resourceStatusOutput(world, name),
   };
@@ -132,17 +100,18 @@ export function handleCreateResource(call: SubcommandCall, name: string): Progra
   const changes = parsePropertyChanges(call, getPropertyTable(name, resourceType));
   if (!changes.ok) return changes.error;
   const { patches, stored, names } = changes.value;
-  const edit = parseResourceEdit(call, mergePatches(patches), null);
-  if (!edit.ok) return edit.error;
-  if (postCreationProperties.some((key) => edit.value[key] !== undefined))
+  const edit = { ...mergePatches(patches), ...parseListChanges(call) };
+  if (edit.removeOwner !== undefined) return systemErrorResponse(5042);
+  if (edit.removeDependency !== undefined) return systemErrorResponse(5002);
+  if (postCreationProperties.some((key) => edit[key] !== undefined))
     return systemErrorResponse(87, messageLine('resource.later'));
   const {
     description = '',
     separateMonitor = hasOption(call, 'separate'),
-    possibleOwners = [],
-    dependsOn = [],
+    addOwner: possibleOwners = [],
+    addDependency: dependsOn = [],
     parameters = {},
-  } = edit.value;
+  } = edit;
   const fields = { description, separateMonitor, possibleOwners, dependsOn, parameters };
   const dependencies = dependsOn.flatMap((one) => findResourceByName(call.world, one) ?? []);
   const isComplete = findMissingRequirement({ resourceType, dependsOn: dependencies, parameters }) === null;

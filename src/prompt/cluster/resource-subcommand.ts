@@ -69,7 +69,9 @@ export const resourceSubcommand: SubcommandSpec = {
     create: (call) =>
       call.name === null ? usageErrorResponse('resource', 'usage.missingName') : create(call, call.name),
     delete: (call) =>
-      withResourceName(call, (resource) => issueCommand({ type: 'deleteResource', resource }, 'deleting')),
+      withResourceName(call, (resource) =>
+        issueCommand({ type: 'deleteResource', resource, withDependents: false }, 'deleting'),
+      ),
     rename: (call) =>
       withResourceName(call, (resource) => {
         const name = getOptionValue(call, 'rename') ?? '';
@@ -194,8 +196,8 @@ function maintenance(
   { name, resourceType, maintenance: isOn = false }: Resource,
 ): ProgramResponse {
   const mode = getOptionValue(call, 'maint')?.toLowerCase();
-  if (resourceType !== 'Physical Disk')
-    return systemErrorResponse(50, messageLine('resource.maintenanceNeedsDisk'));
+  if (mode === undefined && resourceType !== 'Physical Disk')
+    return systemErrorResponse(1, messageLine('resource.maintenanceNeedsDisk'));
   const state = (on: boolean) =>
     messageLine(on ? 'resource.maintenanceIsOn' : 'resource.maintenanceIsOff', { name });
   if (mode === undefined) return outputResponse([state(isOn)]);

@@ -46,8 +46,12 @@ export const createFatalError = (
 
 export const notSimulated = (text: string): ScriptError => createFatalError('feature', { text });
 
-export const toRejectionError = ({ reason, params }: Reason): ScriptError =>
-  new ScriptError({ kind: 'reason', reason, params }, toWindowsErrorCode(reason));
+export const toRejectionError = ({
+  reason,
+  params,
+  errorCode,
+}: Reason & { readonly errorCode?: number }): ScriptError =>
+  new ScriptError({ kind: 'reason', reason, params }, toWindowsErrorCode(reason, errorCode));
 
 /** Returns the result of `action`, or the error that it throws if a script could handle that error. */
 export function attempt<T>(action: () => T): T | ScriptError {

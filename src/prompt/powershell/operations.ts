@@ -1,10 +1,11 @@
-import { type CommandOf, validateCommand, type World } from '#domain';
+import type { CommandOf, World } from '#domain';
 import { failureStatus, findNodeByName, listJobsByKind } from '#domain/selectors';
 import { minutes } from '#kernel';
 import { windowsErrorCodes } from '../errors.ts';
 import { measureProgress } from '../progress.ts';
 import type { ProgramContext, ProgramResponse } from '../prompt-types.ts';
 import { warningLines } from '../responses.ts';
+import { wouldFail } from '../submit.ts';
 import type { Change, Operation } from './cmdlet-spec.ts';
 import { createError, formatWarning, ScriptError, toRejectionError } from './messages.ts';
 
@@ -79,7 +80,7 @@ export function toChangeResponse(
     operation instanceof ScriptError ? [] : operation,
   );
   const requested = operations.flatMap(({ command }) => command ?? []);
-  const rejected = requested.filter((command) => !validateCommand(before, command).ok);
+  const rejected = requested.filter((command) => wouldFail(before, command));
   const progress = operations[0]?.progress;
   const done = (world: World) => operations.every(({ isDone }) => isDone?.(world) ?? true);
   const response: ProgramResponse = {

@@ -168,7 +168,6 @@ export const groupSteps = {
    */
   create: defineStep(createSchema, createCommands, {
     validate: validateCreation,
-    isAlreadyDone: (reason) => reason === 'group.sameOwner',
   }),
   /** Deletes a group or a resource. */
   delete: defineGroupOrResourceStep('delete'),

@@ -14,7 +14,14 @@ import {
 import { listInlets, plugInto, restoreCabling } from './cable-repairs.ts';
 import { backUp, deleteRecoveryGroup } from './data-repairs.ts';
 import { configure, listConnections } from './network-repairs.ts';
-import { getOwnerName, issue, type Procedure, toNewResource, whileOffline } from './procedure.ts';
+import {
+  changeGroup,
+  getOwnerName,
+  issue,
+  type Procedure,
+  toNewResource,
+  whileOffline,
+} from './procedure.ts';
 import { enableAccount } from './security-repairs.ts';
 
 /** Returns one of the values that describe the deviation. */
@@ -36,10 +43,10 @@ const setVirtualAddress: Repair = (world, read) => {
   return whileOffline(world, resource, { type: 'setResourceProperties', resource, parameters });
 };
 
-const changeGroup: Repair = (world, read) => {
+const moveToPlannedGroup: Repair = (world, read) => {
   const resource =
     rows(world, 'resource').find((one) => one.resourceType === read('resourceType'))?.name ?? '';
-  return whileOffline(world, resource, { type: 'changeResourceGroup', resource, group: read('group') });
+  return changeGroup(world, resource, read('group'));
 };
 
 const toVolume = (world: World, read: Read) => ({
@@ -138,7 +145,7 @@ const repairs: { readonly [Code in MissingPartCode]?: Repair } = {
   planDns: setAddress,
   planNoDns: setAddress,
   planAddress: setVirtualAddress,
-  planGroup: changeGroup,
+  planGroup: moveToPlannedGroup,
   planLetter: changeLetter,
   planBasicDisk: revertDisk,
   planClusterDisk: addClusterDisk,

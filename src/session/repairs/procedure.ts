@@ -1,6 +1,7 @@
 import { type Command, type CommandOf, type ComputerNode, type World, YEAR_SERVICE_PACK } from '#domain';
 import {
   findEvsByName,
+  findGroupByName,
   findNameResource,
   findNodeByName,
   findResourceByName,
@@ -57,6 +58,22 @@ export const toNewResource = (
 /** Applies a change that a resource accepts only while it is offline. Its group must be started afterward. */
 export const whileOffline = (world: World, resource: string, ...work: readonly Command[]): Procedure =>
   issue(world, { type: 'offlineResource', resource }, ...work);
+
+/** Moves a resource to another group. Both groups must be on one node (CM-31), so the one without users moves. */
+export function changeGroup(world: World, resource: string, group: string): Procedure {
+  const [source, target] = [getGroupOfResource(world, resource), group].map((name) =>
+    findGroupByName(world, name),
+  );
+  const [moved, staying] = rows(world, 'evs').some((evs) => evs.group === target?.id)
+    ? [source, target]
+    : [target, source];
+  return whileOffline(
+    world,
+    resource,
+    { type: 'moveGroup', group: moved?.name ?? '', to: getOwnerName(world, staying?.id ?? 'grp:') },
+    { type: 'changeResourceGroup', resource, group },
+  );
+}
 
 export const listHostedEvss = (world: World, node: string) =>
   rows(world, 'evs').filter(({ group }) => getOwnerName(world, group) === node);

@@ -23,7 +23,6 @@ import {
   listDeviceParts,
   listRaidDisks,
   quorumResource,
-  resourceState,
   rows,
   WITNESS_SHARE_NAME,
 } from '#domain/selectors';
@@ -34,7 +33,6 @@ import { repairDeviation } from './deviation-repairs.ts';
 import { networkRepairs } from './network-repairs.ts';
 import { restorePart } from './part-repairs.ts';
 import {
-  getClusterGroupName,
   getGroupOfResource,
   issue,
   type Procedure,
@@ -42,6 +40,7 @@ import {
   rollOutServicePack,
   send,
 } from './procedure.ts';
+import { moveQuorumOffDataDisk, moveQuorumResource } from './quorum-repairs.ts';
 import { toStartCommand } from './restore-service.ts';
 import { securityRepairs } from './security-repairs.ts';
 
@@ -161,22 +160,6 @@ const returnToUps: Repair = (world, device) => {
   return from === undefined ? issue(world) : plugInto(world, from, upss);
 };
 
-/** The quorum resource cannot change groups, so a disk holds the quorum in the meantime (G-10). */
-const moveQuorumResource: Repair = (world, resource) => {
-  const disk = rows(world, 'resource').find(
-    ({ id, parameters }) => parameters.disk && resourceState(world, id) === 'Online',
-  );
-  if (disk === undefined) return issue(world);
-  return issue(
-    world,
-    { type: 'setQuorum', resource: disk.name },
-    { type: 'offlineResource', resource },
-    { type: 'changeResourceGroup', resource, group: getClusterGroupName(world) },
-    { type: 'onlineResource', resource },
-    { type: 'setQuorum', resource },
-  );
-};
-
 const { sameSubnetThreshold, ...defaultQuarantine } = defaultMembershipSettings;
 
 const repairs: Readonly<Record<Exclude<WeaknessId, 'planDeviation'>, Repair>> = {
@@ -256,12 +239,7 @@ const repairs: Readonly<Record<Exclude<WeaknessId, 'planDeviation'>, Repair>> = 
     ],
   })),
   recoveryMode: restartNormally,
-  quorumOnDataDisk: send((world, _, start) => {
-    const spare = rows(world, 'resource').find(
-      ({ group, parameters }) => parameters.disk && !rows(world, 'evs').some((evs) => evs.group === group),
-    );
-    return { type: 'setQuorum', resource: (quorumResource(start) ?? spare)?.name ?? '' };
-  }),
+  quorumOnDataDisk: moveQuorumOffDataDisk,
   quorumInServerGroup: moveQuorumResource,
   quorumLogSmall: send((world) => ({
     type: 'setQuorum',

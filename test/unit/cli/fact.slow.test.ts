@@ -30,7 +30,7 @@ function citedIn(folder: string): readonly (readonly [id: string, file: string])
     .filter((file) => /\.(tsx?|yaml|md)$/.test(file) || /(facts|coverage)\/.*\.json$/.test(file))
     .filter((file) => file !== EXAMPLES)
     .flatMap((file) =>
-      [...readFileSync(file, 'utf8').matchAll(/(?<![\w-])(?:GX|HW|WS|F2|[A-Z])-\d+[a-z]?(?![\w-])/g)].map(
+      [...readFileSync(file, 'utf8').matchAll(/(?<![\w-])(?:CM|GX|HW|WS|F2|[A-Z])-\d+[a-z]?(?![\w-])/g)].map(
         ([id]) => [id, file] as const,
       ),
     );

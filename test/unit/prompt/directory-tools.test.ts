@@ -24,7 +24,7 @@ describe('the Cluster service password', () => {
     const run = clusterRun();
     const [first, second] = [createChecker(run), createChecker(run, 'NODE2')];
     second('net stop clussvc', 0);
-    first(CHANGE, 5050);
+    first(CHANGE, 5037);
     first(`${CHANGE} /force /test`, 0, /NODE1: The password can be.*NODE2: Skipped.*No changes/s);
     first(`${CHANGE} /force`, 0, /CORP: The password was.*NODE1: The password was.*NODE2: Skipped/s);
     second('net start clussvc', 1069, /logon failure/);

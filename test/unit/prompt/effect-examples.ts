@@ -40,7 +40,14 @@ const cluster: Examples = {
   force: [['cluster node NODE2 /stop', `${CHANGE} /force`], /test confirmed/, HAS_NEW_PASSWORD],
   test: [`${CHANGE} /test`, /No changes were made/],
   version: ['cluster /version', /Build 3790/],
-  quorum: ['cluster /quorum:"Disk S:"', /Disk S:/, 'cluster /quorum'],
+  quorum: [
+    [
+      'cluster res Votes /create /group:"Cluster Group" /type:"Majority Node Set" /online /wait',
+      'cluster /quorum:Votes',
+    ],
+    /Votes/,
+    'cluster /quorum',
+  ],
   path: ['cluster /quorum /path:Q:\\Votes', /Q:\\Votes/, 'cluster /quorum'],
   maxLogSize: ['cluster /quorum /maxlogsize:8192', /8388608/, 'cluster /quorum'],
   list: ['cluster /list', /MAILCLUS/],
@@ -117,6 +124,16 @@ const crypto = listOptions(['addCryptoCheck', 'removeCryptoCheck', 'cryptoCheck'
 const resource: Examples = {
   ...properties('res "Disk S:"'),
   ...listOptions(['addDep', 'removeDep', 'listDep'], 'Disk S:'),
+  removeDep: [
+    [
+      NEW_APP,
+      `${APP} /adddep:"Disk S:"`,
+      'cluster res "Disk S:" /offline /wait',
+      `${APP} /removedep:"Disk S:"`,
+    ],
+    /-$/,
+    `${APP} /listdep`,
+  ],
   ...listOptions(['addCheck', 'removeCheck', 'check'], 'Software\\Classes'),
   ...Object.fromEntries(Object.entries(crypto).map(([id, example]) => [id.replace('Check', ''), example])),
   status: ['cluster res /status', /Disk S: +EVS1/],

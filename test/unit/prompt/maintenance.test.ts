@@ -37,8 +37,8 @@ describe('disk maintenance mode in cluster.exe (C-4)', () => {
 
   test.each([
     [`cluster res "${disk}" /maint:maybe`, 87],
-    ['cluster res "IP (EVS1)" /maint', 50],
-    ['cluster res "IP (EVS1)" /maint:off', 50],
+    ['cluster res "IP (EVS1)" /maint', 1],
+    ['cluster res "IP (EVS1)" /maint:off', 1],
     ['cluster res Nobody /maint:on', 5007],
   ])('%s → %i', (line, code) => {
     expect(typeLine(clusterRun(), line).exitCode).toBe(code);

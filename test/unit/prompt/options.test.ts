@@ -63,7 +63,7 @@ describe('options not covered by other tests', () => {
     ['cluster res "IP (EVS1)" /addcheck:"Software\\X"', 2],
     ['cluster res "IP (EVS1)" /removecheck:"Software\\X"', 2],
     ['cluster restype "IP Address" /list', 0],
-    ['cluster restype "IP Address" /delete', 50],
+    ['cluster restype "IP Address" /delete', 145],
     ['cluster restype "IP Address" /priv', 0],
     ['cluster network Public /status', 0],
     ['cluster network Public /priv', 0],
@@ -73,7 +73,7 @@ describe('options not covered by other tests', () => {
     ['cluster /unregadminext:x.dll', 50],
     ['cluster /list:corp.example', 0],
     ['cluster /quorum:"Disk Q:" /path:nowhere', 87],
-    ['cluster /quorum:"Name (EVS1)"', 5021],
+    ['cluster /quorum:"Name (EVS1)"', 5025],
     ['cluster /setnetpri:Public', 87],
     ['cluster /changepass:N3w-pass!,wrong /force', 86],
   ])('%s → %i', (line, code) => {

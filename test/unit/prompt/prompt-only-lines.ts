@@ -60,7 +60,10 @@ export const promptOnlyCases: CommandLineCases = [
       description: 'Addresses',
     },
   ],
-  ['cluster /setnetpri:public,Private', { type: 'setNetworkPriority', networks: ['Public', 'Private'] }],
+  [
+    'cluster /setnetpri:public,Private',
+    { type: 'setNetworkPriority', networks: ['Public', 'Private'], internalOnly: true },
+  ],
   [
     'cluster group EVS1 /prop AntiAffinityClassNames="a;b"',
     { type: 'setGroupProperties', group: 'EVS1', antiAffinityClasses: ['a', 'b'] },

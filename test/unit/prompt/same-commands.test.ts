@@ -12,15 +12,15 @@ const lines: CommandLineCases = [
   ['CLUSTER.EXE NODE node2 /PAUSE', { type: 'pauseNode', node: 'NODE2' }],
   ['cluster . node "NODE2" -pause', { type: 'pauseNode', node: 'NODE2' }],
   ['cluster /cluster:MAILCLUS node node2 /resume', { type: 'resumeNode', node: 'NODE2' }],
-  ['cluster mailclus node NODE2 /evict', { type: 'evictNode', node: 'NODE2' }],
-  ['cluster node NODE2 /evict /wait', { type: 'evictNode', node: 'NODE2' }],
+  ['cluster mailclus node NODE2 /evict', { type: 'evictNode', node: 'NODE2', evenIfActive: true }],
+  ['cluster node NODE2 /evict /wait', { type: 'evictNode', node: 'NODE2', evenIfActive: true }],
   ['cluster node NODE2 /start', { type: 'startClusterService', node: 'NODE2' }],
   ['cluster node NODE2 /stop /wait:30', { type: 'stopClusterService', node: 'NODE2' }],
   ['cluster node /stop', { type: 'stopClusterService', node: 'NODE1' }],
   // groups (C-3)
   [
     'cluster group "New one" /create',
-    { type: 'createGroup', group: 'New one', description: '', preferredOwners: [] },
+    { type: 'createGroup', group: 'New one', description: '', preferredOwners: [], owner: 'NODE1' },
   ],
   ['cluster group EVS1 /delete', { type: 'deleteGroup', group: 'EVS1' }],
   ['cluster group evs1 /del', { type: 'deleteGroup', group: 'EVS1' }],
@@ -76,7 +76,7 @@ const lines: CommandLineCases = [
       incomplete: true,
     },
   ],
-  [`cluster res "${evsIp}" /delete`, { type: 'deleteResource', resource: evsIp }],
+  [`cluster res "${evsIp}" /delete`, { type: 'deleteResource', resource: evsIp, withDependents: false }],
   [
     `cluster resource "${evsIp}" /rename:"Address"`,
     { type: 'renameResource', resource: evsIp, name: 'Address' },
@@ -94,15 +94,20 @@ const lines: CommandLineCases = [
   [`cluster res "${evsIp}" /offline /wait`, { type: 'offlineResource', resource: evsIp }],
   [
     `cluster res "${evsIp}" /removeowner:NODE2`,
-    { type: 'setResourceProperties', resource: evsIp, possibleOwners: ['NODE1'] },
+    { type: 'setResourceProperties', resource: evsIp, removeOwner: ['NODE2'] },
   ],
   [
     `cluster res "${evsIp}" /adddep:"Disk S:"`,
-    { type: 'setResourceProperties', resource: evsIp, dependsOn: ['Disk S:'] },
+    { type: 'setResourceProperties', resource: evsIp, addDependency: ['Disk S:'] },
   ],
   [
     `cluster res "Name (EVS1)" /adddep:"Disk S:" /removedep:"${evsIp}"`,
-    { type: 'setResourceProperties', resource: 'Name (EVS1)', dependsOn: ['Disk S:'] },
+    {
+      type: 'setResourceProperties',
+      resource: 'Name (EVS1)',
+      addDependency: ['Disk S:'],
+      removeDependency: [evsIp],
+    },
   ],
   [
     `cluster res "${evsIp}" /prop RestartAction=1 RestartThreshold=0 RestartPeriod=600000:DWORD PendingTimeout=60000 SeparateMonitor=1`,

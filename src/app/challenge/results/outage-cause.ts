@@ -5,6 +5,7 @@ import {
   countRecentFailovers,
   findEvsByName,
   getOutputWatts,
+  getServingNode,
   groupState,
   hasInputPower,
   hasStoragePath,
@@ -111,7 +112,7 @@ function describeStoppedGroup({ before, end }: Replay, group: Group, evs: string
   });
   const members = listOperationalMemberIds(end);
   const others = listGroupPossibleOwners(end, group).filter(
-    (id) => id !== group.owner && members.includes(id),
+    (id) => id !== getServingNode(group) && members.includes(id),
   );
   const threshold = group.failoverThreshold;
   if (others.length === 0) return [...sentences, t('design-results:cause.noOwner', { evs })];

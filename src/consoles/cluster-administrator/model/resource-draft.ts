@@ -6,7 +6,12 @@ import type {
   RestartAction,
   World,
 } from '#domain';
-import { diskLetterOrMountPath, isSignatureRecognized, resourceTypeSpecs } from '#domain/selectors';
+import {
+  diskLetterOrMountPath,
+  getStoredParameters,
+  isSignatureRecognized,
+  resourceTypeSpecs,
+} from '#domain/selectors';
 
 /** The editable values on a resource's property sheet (U-32). */
 export interface ResourceDraft {
@@ -47,7 +52,7 @@ export function createResourceDraft(world: World, resource: Resource): ResourceD
 
 /** Returns the parameters with IDs replaced by names, as commands expect. Omits an unrecognized disk (H-30). */
 function namedParameters(world: World, resource: Resource): ResourceParameterFields {
-  const { network, disk, signature: _signature, ...rest } = resource.parameters;
+  const { network, disk, signature: _signature, ...rest } = getStoredParameters(resource);
   const place =
     disk === undefined || !isSignatureRecognized(world, resource.parameters)
       ? undefined

@@ -23,7 +23,7 @@ import { addDetectedNetworks, markNodeAsMember, startInterfaceMonitoring } from 
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { isClusterAuthenticationBroken } from '../membership/service-logon.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
-import { checkClusterReachable } from './cluster-checks.ts';
+import { checkClusterReachable, unlessExempt } from './cluster-checks.ts';
 import { checkServiceAccountCredentials, checkUserCanSetUpNode } from './service-account.ts';
 
 export interface AddNode extends SourceComputerFields {
@@ -43,6 +43,15 @@ function validateAddNode(
     () => rejectIf(isFixQuorumMode(world), 'cluster.startedWithoutQuorum'),
     () => rejectIf(quorumKind(world) === 'local', 'quorum.localNeedsOneNode'),
     () => rejectIf(getNodeByName(world, node).clusterMember, 'node.alreadyMember', { node }),
+    () =>
+      unlessExempt(
+        world,
+        rejectIf(
+          getNodeByName(world, node).staleConfiguration && !getGenerationRules(world).cleansUpEvictedNodes,
+          'node.notCleanedUp',
+          { node },
+        ),
+      ), // N-28
     () => rejectIf(findNlbHostByName(world, node) !== undefined, 'nlb.onThisComputer', { node }), // L-59
     () => checkUserCanSetUpNode(world, from, node),
     () => rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),

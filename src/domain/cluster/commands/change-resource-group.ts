@@ -1,17 +1,20 @@
 import { z } from 'zod/mini';
-import { rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { getGenerationRules } from '../../core/generation.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import { findWitnessResource } from '../dynamic-quorum/state.ts';
 import { listDirectDependents } from '../resources/resources.ts';
-import { isGroupBusy, resourceState } from '../states.ts';
+import { isGroupBusy, isResourceStopped, resourceState } from '../states.ts';
+import type { Group, Resource } from '../world.ts';
 import {
   checkClusterReachable,
   checkGroupExists,
   checkResourceExists,
   getGroupByName,
   getResourceByName,
+  unlessExempt,
 } from './cluster-checks.ts';
 
 export interface ChangeResourceGroup {
@@ -34,6 +37,38 @@ export function listDependencyTree(world: World, id: ResourceId): readonly Resou
     linked.push(...neighbors.filter((other) => !linked.includes(other)));
   }
   return linked;
+}
+
+/** Checks a move to a group that a different node owns (CM-31). */
+function checkOwners(world: World, resource: Resource, target: Group): CheckResult {
+  const source = assertDefined(world.entities.group[resource.group]);
+  if (source.owner === target.owner) return null;
+  const tree = listDependencyTree(world, resource.id).flatMap((id) => world.entities.resource[id] ?? []);
+  const running = tree.find(({ id }) => !isResourceStopped(world, id));
+  const params = {
+    source: source.name,
+    group: target.name,
+    node: world.entities.node[target.owner]?.name ?? '',
+  };
+  return (
+    unlessExempt(
+      world,
+      rejectIf(
+        !getGenerationRules(world).protocol.changesGroupAcrossNodes,
+        'resource.groupOnOtherNode',
+        params,
+      ),
+    ) ??
+    rejectIf(running !== undefined, 'resource.notOffline', { resource: running?.name ?? '' }) ??
+    unlessExempt(
+      world,
+      rejectIf(
+        tree.some((row) => !row.possibleOwners.includes(target.owner)),
+        'owner.notPossible',
+        params,
+      ),
+    )
+  );
 }
 
 /** Moves a resource and its dependency tree to another group (U-11, E-28). */
@@ -59,11 +94,8 @@ export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
       () =>
         rejectIf(
           getResourceByName(world, resource).group === getGroupByName(world, group).id,
-          'group.sameOwner',
-          {
-            group,
-            node: resource,
-          },
+          'resource.sameGroup',
+          { resource, group },
         ),
       () =>
         rejectIf(
@@ -72,19 +104,14 @@ export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
           'group.busy',
           { group },
         ),
-      () => {
-        // A running resource cannot move to a group that a different node owns.
-        const from = world.entities.group[getResourceByName(world, resource).group];
-        const running = listDependencyTree(world, getResourceByName(world, resource).id).find(
-          (id) => resourceState(world, id) !== 'Offline',
-        );
-        return rejectIf(
-          running !== undefined && from?.owner !== getGroupByName(world, group).owner,
-          'resource.notOffline',
-          { resource: world.entities.resource[running ?? 'res:']?.name ?? resource },
-        );
-      },
+      () => checkOwners(world, getResourceByName(world, resource), getGroupByName(world, group)),
     ]),
+  errorCodes: {
+    'resource.sameGroup': 183,
+    'resource.groupOnOtherNode': 5016,
+    'resource.notOffline': 5019,
+    'owner.notPossible': 5015,
+  },
   execute(tx, { resource, group }) {
     const { id: target, keptOffline } = getGroupByName(tx.world, group);
     const linked = listDependencyTree(tx.world, getResourceByName(tx.world, resource).id);

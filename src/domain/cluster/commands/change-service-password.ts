@@ -78,6 +78,7 @@ export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
     const warnings = missed.map((params): Reason => ({ reason: 'servicePassword.nodeMissed', params }));
     return result.ok ? { ok: true, warnings } : result;
   },
+  errorCodes: { 'servicePassword.nodeDown': 5037 },
   execute(tx, command) {
     const { password, skipDirectory } = command;
     const missed = listMissedNodes(tx.world, command).map(({ id }) => id);

@@ -1,5 +1,6 @@
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
+import { isExemptFromProtocol } from '../../core/rules-version.ts';
 import { findGroupByName, findNodeByName, findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeExists } from '../../windows/commands/computer-checks.ts';
@@ -8,6 +9,8 @@ import { findResourceTypeByName } from '../resources/resource-types.ts';
 import { nodeState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 
+const MAX_NAME_LENGTH = 255; // [SIM]
+
 /** Rejects the command unless a cluster exists and at least one member responds. */
 export function checkClusterReachable(world: World): CheckResult {
   return (
@@ -15,6 +18,10 @@ export function checkClusterReachable(world: World): CheckResult {
     rejectIf(listOperationalMemberIds(world).length === 0, 'cluster.unreachable')
   );
 }
+
+/** Applies a check that releases up to 1.0.0 did not make. */
+export const unlessExempt = (world: World, check: CheckResult): CheckResult =>
+  isExemptFromProtocol(world) ? null : check;
 
 export function checkNodeIsMember(world: World, name: string): CheckResult {
   return (
@@ -34,11 +41,29 @@ export function checkNodeState(
   return rejectIf(node === undefined || !states.includes(nodeState(world, node.id)), reason, { node: name });
 }
 
+export function isNodePaused(world: World, name: string): boolean {
+  const node = findNodeByName(world, name);
+  return node !== undefined && nodeState(world, node.id) === 'Paused';
+}
+
 /** Requires the group's owner to be up. A paused node cannot bring resources online (N-8). */
 export function checkOwnerIsUp(world: World, group: Group): CheckResult {
-  const { name, id } = assertDefined(world.entities.node[group.owner]);
-  const isPaused = nodeState(world, id) === 'Paused';
-  return checkNodeState(world, name, ['Up'], isPaused ? 'node.pausedCannotOnline' : 'node.notUp');
+  const { name } = assertDefined(world.entities.node[group.owner]);
+  return checkNodeState(
+    world,
+    name,
+    ['Up'],
+    isNodePaused(world, name) ? 'node.pausedCannotOnline' : 'node.notUp',
+  );
+}
+
+/** Rejects a name that cannot be typed on a command line. The protocol allows any characters (CM-2). */
+export function checkObjectName(name: string): CheckResult {
+  return (
+    rejectIf(name.trim() === '', 'name.empty') ??
+    rejectIf(name.length > MAX_NAME_LENGTH, 'name.tooLong', { longest: MAX_NAME_LENGTH }) ??
+    rejectIf(name.includes('"'), 'name.invalidCharacters', { name })
+  );
 }
 
 export function checkGroupExists(world: World, name: string): CheckResult {

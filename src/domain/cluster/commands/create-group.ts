@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { spawnStatechart } from '../../core/chart-runner.ts';
 import { groupChartId } from '../../core/charts.ts';
-import { assertDefined, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getGenerationRules } from '../../core/generation.ts';
 import type { GroupId, NodeId } from '../../core/ids.ts';
@@ -11,13 +11,15 @@ import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { listOperationalMemberIds } from '../connectivity.ts';
 import { groupMachineSpec } from '../groups/group-actions.ts';
 import { defaultFailoverPolicy } from '../groups/group-policy.ts';
-import { checkClusterReachable, checkNodeIsMember } from './cluster-checks.ts';
+import { checkClusterReachable, checkNodeIsMember, checkObjectName } from './cluster-checks.ts';
 
 export interface CreateGroup {
   readonly type: 'createGroup';
   readonly group: string;
   readonly description: string;
   readonly preferredOwners: string[];
+  /** The node that received the request, which owns the new group (CM-40). By default, a preferred owner. */
+  readonly owner?: string;
 }
 
 /** Adds an empty group with the default policy (P-1 to P-6, WS-64). */
@@ -55,20 +57,24 @@ export const createGroup: CommandSpec<CreateGroup> = {
       group: z.string(),
       description: z.string(),
       preferredOwners: z.array(z.string()),
+      owner: z.optional(z.string()),
     }),
   place: 'Cluster Administrator ▸ File ▸ New ▸ Group',
   prompt: 'cluster group <group> /create',
-  query: (world, { group, preferredOwners }) =>
+  query: (world, { group, preferredOwners, owner }) =>
     runChecks([
       () => checkClusterReachable(world),
-      () => checkNameValid(group),
+      () => checkObjectName(group),
       () => rejectIf(findGroupByName(world, group) !== undefined, 'name.taken', { name: group }),
       ...preferredOwners.map((node) => () => checkNodeIsMember(world, node)),
+      () => (owner === undefined ? null : checkNodeIsMember(world, owner)),
     ]),
-  execute(tx, { group, description, preferredOwners }) {
+  errorCodes: { 'name.taken': 5010 },
+  execute(tx, { group, description, preferredOwners, owner: receiver }) {
     const preferred = preferredOwners.map((node) => getNodeByName(tx.world, node).id);
     const serving = listOperationalMemberIds(tx.world);
-    const owner = assertDefined(preferred.find((node) => serving.includes(node)) ?? serving[0]);
+    const candidates = receiver === undefined ? preferred : [getNodeByName(tx.world, receiver).id];
+    const owner = assertDefined(candidates.find((node) => serving.includes(node)) ?? serving[0]);
     addGroup(tx, group, description, owner, preferred);
   },
 };

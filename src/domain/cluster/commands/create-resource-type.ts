@@ -45,6 +45,7 @@ export const createResourceType: CommandSpec<CreateResourceType> = {
       () => rejectIf(isTaken(world, resourceType), 'name.taken', { name: resourceType }),
       () => rejectIf(dll.trim() === '', 'parameter.missing', { parameter: 'dll' }),
     ]),
+  errorCodes: { 'name.taken': 5010 },
   execute(tx, { type: _type, resourceType, ...settings }) {
     const entries = tx.world.cluster?.resourceTypes ?? {};
     tx.patchCluster({ resourceTypes: { ...entries, [resourceType]: settings } });

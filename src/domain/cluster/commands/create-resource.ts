@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import { type CommandResult, rejectedResult } from '../../core/reasons.ts';
@@ -29,6 +29,7 @@ import {
   checkClusterReachable,
   checkGroupExists,
   checkNodeIsMember,
+  checkObjectName,
   checkResourceExists,
   getGroupByName,
   getResourceByName,
@@ -127,7 +128,7 @@ function query(world: World, command: CreateResource, dll: ResourceDll): Command
   if (!isBuiltInResourceType(resourceType)) return rejectedResult('resource.typeUnknown', { resourceType });
   return runChecks([
     () => checkClusterReachable(world),
-    () => checkNameValid(resource),
+    () => checkObjectName(resource),
     () => rejectIf(findResourceByName(world, resource) !== undefined, 'name.taken', { name: resource }),
     () => checkGroupExists(world, group),
     () => checkTypeCreatable(world, resourceType),
@@ -167,6 +168,7 @@ export const defineCreateResource = (dll: ResourceDll): CommandSpec<CreateResour
   place: 'Cluster Administrator ▸ File ▸ New ▸ Resource',
   prompt: 'cluster res <resource> /create /group:<group> /type:"<type>"',
   query: (world, command) => query(world, command, dll),
+  errorCodes: { 'name.taken': 5010 },
   execute(tx, command) {
     const group = getGroupByName(tx.world, command.group);
     const dependsOn: ResourceId[] = command.dependsOn.map((name) => getResourceByName(tx.world, name).id);

@@ -36,5 +36,6 @@ export const deleteGroup: CommandSpec<DeleteGroup> = {
           group,
         }),
     ]),
+  errorCodes: { 'group.notEmpty': 145, 'group.isClusterGroup': { 2: 145, 3: 5026 } },
   execute: (tx, { group }) => removeGroup(tx, getGroupByName(tx.world, group)),
 };

@@ -1,5 +1,13 @@
-import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import {
+  assertDefined,
+  rejectIf,
+  runChecks,
+  singleNameCommandSchema,
+  withErrorCode,
+} from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { rows, sameName } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
 import { findResourceTypeByName } from '../resources/resource-types.ts';
 import { changeStoredProperties, listStoredProperties } from '../stored-properties.ts';
 import { checkClusterReachable, checkResourceTypeExists } from './cluster-checks.ts';
@@ -8,6 +16,10 @@ export interface DeleteResourceType {
   readonly type: 'deleteResourceType';
   readonly resourceType: string;
 }
+
+/** Only a built-in type can have resources (CM-37). */
+const isInUse = (world: World, name: string): boolean =>
+  rows(world, 'resource').some(({ resourceType }) => sameName(resourceType, name));
 
 /** Unregisters a custom resource type (C-5). Built-in types cannot be deleted [SIM]. */
 export const deleteResourceType: CommandSpec<DeleteResourceType> = {
@@ -20,6 +32,8 @@ export const deleteResourceType: CommandSpec<DeleteResourceType> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkResourceTypeExists(world, resourceType),
+      () =>
+        withErrorCode(145, rejectIf(isInUse(world, resourceType), 'resource.typeBuiltIn', { resourceType })),
       () =>
         rejectIf(findResourceTypeByName(world, resourceType)?.isBuiltIn === true, 'resource.typeBuiltIn', {
           resourceType,

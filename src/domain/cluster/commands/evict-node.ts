@@ -1,5 +1,6 @@
+import { z } from 'zod/mini';
 import { clusterServiceChartId, interfaceChartId } from '../../core/charts.ts';
-import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
@@ -15,6 +16,8 @@ import { isSingleNodeCluster, nodeRemovalWarnings, removeLastNodeAndCluster } fr
 export interface EvictNode {
   readonly type: 'evictNode';
   readonly node: string;
+  /** Whether a running node can be evicted (CM-61). Cluster Administrator requires a stopped one (U-16). */
+  readonly evenIfActive?: boolean;
 }
 
 function removeNodeReferences(tx: Tx, id: NodeId): void {
@@ -41,20 +44,24 @@ function canBeNotified(world: World, id: NodeId): boolean {
 }
 
 /**
- * Evicts a node, which must be down unless it is the last one (N-28, N-29, U-16). Evicting the last node
- * deletes the cluster. A node can rejoin only through Add Nodes, with a new ID (N-31).
+ * Evicts a node (N-28, N-29). Evicting the last node deletes the cluster. A node can
+ * rejoin only through Add Nodes, with a new ID (N-31).
  */
 export const evictNode: CommandSpec<EvictNode> = {
   type: 'evictNode',
   writesDatabase: true,
-  schema: () => singleNameCommandSchema('node'),
+  schema: () =>
+    z.strictObject({ node: z.string().check(z.minLength(1)), evenIfActive: z.optional(z.boolean()) }),
   place: 'Cluster Administrator ▸ node ▸ Evict Node',
   prompt: 'cluster node <node> /evict',
-  query(world, { node }) {
+  query(world, { node, evenIfActive = false }) {
     const result = runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, node),
-      () => (isSingleNodeCluster(world) ? null : checkNodeState(world, node, ['Down'], 'node.notDown')),
+      () =>
+        evenIfActive || isSingleNodeCluster(world)
+          ? null
+          : checkNodeState(world, node, ['Down'], 'node.notDown'),
     ]);
     return result.ok
       ? { ...result, warnings: nodeRemovalWarnings(world, node, isSingleNodeCluster(world)) }

@@ -1,11 +1,13 @@
 import { z } from 'zod/mini';
 import { chartStatePath, groupChartId, resourceChartId } from '../../core/charts.ts';
-import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks, withErrorCode } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { ERROR_SUCCESS } from '../../core/protocol.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { listFailoverTargets, pickFailoverTarget } from '../groups/failover.ts';
 import { listGroupPossibleOwners, listGroupResources } from '../resources/resources.ts';
+import { isResourcePending } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 import {
   checkClusterReachable,
@@ -13,6 +15,8 @@ import {
   checkNodeIsMember,
   checkNodeState,
   getGroupByName,
+  isNodePaused,
+  unlessExempt,
 } from './cluster-checks.ts';
 
 /** Moves a group to the node named in `to`. An empty `to` selects the Best Possible node. */
@@ -22,7 +26,7 @@ export interface MoveGroup {
   readonly to: string;
 }
 
-/** A start that is younger than this is interrupted by a move, so that scripts need not wait for it [SIM]. */
+/** A move to a named node interrupts a start that is younger than this [SIM]. */
 const STALLED_START_MS = 60_000;
 
 function isStartStalled(world: World, { id }: Resource): boolean {
@@ -35,6 +39,29 @@ function isStartStalled(world: World, { id }: Resource): boolean {
 const isMovingOrStarting = (world: World, group: Group): boolean =>
   chartStatePath(world, groupChartId(group.id)) === 'movingOff' ||
   listGroupResources(world, group).some((resource) => isStartStalled(world, resource));
+
+function checkAnyTarget(world: World, group: Group): CheckResult {
+  const params = { group: group.name };
+  const isPending = listGroupResources(world, group).some(({ id }) => isResourcePending(world, id));
+  return (
+    rejectIf(isMovingOrStarting(world, group), 'group.busy', params) ??
+    unlessExempt(world, rejectIf(isPending, 'group.busy', params)) ?? // CM-50
+    rejectIf(listFailoverTargets(world, group).length === 0, 'group.noTarget', params) // CM-51
+  );
+}
+
+function checkTarget(world: World, group: Group, to: string): CheckResult {
+  const params = { group: group.name, node: to };
+  const target = () => getNodeByName(world, to).id;
+  return (
+    rejectIf(isMovingOrStarting(world, group), 'group.busy', { group: group.name }) ??
+    checkNodeIsMember(world, to) ??
+    rejectIf(group.owner === target(), 'group.sameOwner', params) ?? // CM-52
+    withErrorCode(70, rejectIf(isNodePaused(world, to), 'node.notUp', { node: to })) ??
+    checkNodeState(world, to, ['Up'], 'node.notUp') ?? // CM-53
+    rejectIf(!listGroupPossibleOwners(world, group).includes(target()), 'owner.notPossible', params) // R-52
+  );
+}
 
 /**
  * Performs a planned move: takes the group offline, changes its owner and brings it online (P-17, P-18,
@@ -49,40 +76,17 @@ export const moveGroup: CommandSpec<MoveGroup> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkGroupExists(world, group),
-      () => rejectIf(isMovingOrStarting(world, getGroupByName(world, group)), 'group.busy', { group }),
       () =>
         to === ''
-          ? rejectIf(
-              listFailoverTargets(world, getGroupByName(world, group)).length === 0,
-              'group.noTarget',
-              {
-                group,
-              },
-            )
-          : checkNodeIsMember(world, to),
-      () =>
-        rejectIf(
-          to !== '' && getGroupByName(world, group).owner === getNodeByName(world, to).id,
-          'group.sameOwner',
-          {
-            group,
-            node: to,
-          },
-        ),
-      () => (to === '' ? null : checkNodeState(world, to, ['Up'], 'node.notUp')), // N-7
-      () =>
-        rejectIf(
-          to !== '' &&
-            !listGroupPossibleOwners(world, getGroupByName(world, group)).includes(
-              getNodeByName(world, to).id,
-            ),
-          'owner.notPossible',
-          {
-            group,
-            node: to,
-          },
-        ), // R-52
+          ? checkAnyTarget(world, getGroupByName(world, group))
+          : checkTarget(world, getGroupByName(world, group), to),
     ]),
+  errorCodes: {
+    'group.sameOwner': ERROR_SUCCESS,
+    'group.noTarget': 5005,
+    'node.notUp': 5005,
+    'node.notMember': 5042,
+  },
   execute(tx, { group, to }) {
     const row = getGroupByName(tx.world, group);
     const target =

@@ -1,12 +1,20 @@
 import { resourceChartId } from '../../core/charts.ts';
-import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { ERROR_SUCCESS } from '../../core/protocol.ts';
 import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
 import { isNeededForQuorum } from '../dynamic-quorum/majority.ts';
+import { shouldBeOnline } from '../groups/persistent-state.ts';
 import { listDirectDependents } from '../resources/resources.ts';
 import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkResourceExists,
+  getResourceByName,
+  unlessExempt,
+} from './cluster-checks.ts';
 
 export interface OfflineResource {
   readonly type: 'offlineResource';
@@ -17,6 +25,17 @@ export interface OfflineResource {
 function persistOffline(tx: Tx, resource: Resource): void {
   tx.patch('resource', resource.id, { wantOnline: false });
   for (const other of listDirectDependents(tx.world, resource.id)) persistOffline(tx, other);
+}
+
+function checkState(world: World, row: Resource): CheckResult {
+  const state = resourceState(world, row.id);
+  const params = { resource: row.name };
+  return (
+    rejectIf(state === 'Offline' && !shouldBeOnline(world, row), 'resource.alreadyOffline', params) ?? // CM-18
+    rejectIf(state === 'Offline Pending', 'resource.pending', params) ?? // CM-16
+    unlessExempt(world, rejectIf(state === 'Online Pending', 'resource.pending', params)) ??
+    unlessExempt(world, rejectIf(state === 'Failed', 'resource.failed', params)) // CM-19
+  );
 }
 
 /** Takes a resource offline, its dependents first. */
@@ -34,15 +53,13 @@ export const offlineResource: CommandSpec<OfflineResource> = {
         rejectIf(getResourceByName(world, resource).id === world.cluster?.quorumResource, 'resource.isCore', {
           resource,
         }),
-      () =>
-        rejectIf(
-          ['Offline', 'Offline Pending'].includes(
-            resourceState(world, getResourceByName(world, resource).id),
-          ),
-          'resource.alreadyOffline',
-          { resource },
-        ),
+      () => checkState(world, getResourceByName(world, resource)),
     ]),
+  errorCodes: {
+    'resource.alreadyOffline': ERROR_SUCCESS,
+    'resource.pending': 5023,
+    'resource.failed': 5038,
+  },
   execute(tx, { resource }) {
     const row = getResourceByName(tx.world, resource);
     persistOffline(tx, row);

@@ -1,6 +1,7 @@
 import { groupChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { ERROR_SUCCESS } from '../../core/protocol.ts';
 import { persistentStatePatch } from '../groups/persistent-state.ts';
 import { listGroupResources } from '../resources/resources.ts';
 import { groupState, isGroupBusy } from '../states.ts';
@@ -32,6 +33,11 @@ export const onlineGroup: CommandSpec<OnlineGroup> = {
       },
       () => checkOwnerIsUp(world, getGroupByName(world, group)),
     ]),
+  errorCodes: {
+    'resource.alreadyOnline': ERROR_SUCCESS,
+    'group.busy': 5023,
+    'node.pausedCannotOnline': 70,
+  },
   execute(tx, { group }) {
     const row = getGroupByName(tx.world, group);
     for (const resource of listGroupResources(tx.world, row))

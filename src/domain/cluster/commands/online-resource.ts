@@ -1,8 +1,16 @@
 import { resourceChartId } from '../../core/charts.ts';
-import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import {
+  assertDefined,
+  type CheckResult,
+  rejectIf,
+  runChecks,
+  singleNameCommandSchema,
+} from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { ERROR_SUCCESS } from '../../core/protocol.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { shouldBeOnline } from '../groups/persistent-state.ts';
 import { isGroupStopping, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import {
@@ -31,6 +39,15 @@ function stillStopping(world: World, resource: Resource): boolean {
   );
 }
 
+function checkState(world: World, row: Resource): CheckResult {
+  const state = resourceState(world, row.id);
+  const params = { resource: row.name };
+  return (
+    rejectIf(state === 'Online' && shouldBeOnline(world, row), 'resource.alreadyOnline', params) ?? // CM-15
+    rejectIf(state === 'Online Pending', 'resource.pending', params) // CM-16
+  );
+}
+
 /** Brings a resource online, its dependencies first (R-10, R-24, U-16). */
 export const onlineResource: CommandSpec<OnlineResource> = {
   type: 'onlineResource',
@@ -41,12 +58,7 @@ export const onlineResource: CommandSpec<OnlineResource> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkResourceExists(world, resource),
-      () =>
-        rejectIf(
-          resourceState(world, getResourceByName(world, resource).id).startsWith('Online'),
-          'resource.alreadyOnline',
-          { resource },
-        ),
+      () => checkState(world, getResourceByName(world, resource)),
       () => {
         const row = getResourceByName(world, resource);
         const leaving = isGroupStopping(world, row.group) || stillStopping(world, row);
@@ -61,6 +73,12 @@ export const onlineResource: CommandSpec<OnlineResource> = {
         return rejectIf(!row.possibleOwners.includes(owner), 'owner.notPossible', { node, group });
       },
     ]),
+  errorCodes: {
+    'resource.alreadyOnline': ERROR_SUCCESS,
+    'resource.pending': 5023,
+    'group.busy': 5023,
+    'node.pausedCannotOnline': 70,
+  },
   execute(tx, { resource }) {
     const row = getResourceByName(tx.world, resource);
     persistOnline(tx, row);

@@ -1,6 +1,7 @@
 import { clusterServiceChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { ERROR_SUCCESS } from '../../core/protocol.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 
@@ -19,8 +20,10 @@ export const pauseNode: CommandSpec<PauseNode> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, node),
-      () => checkNodeState(world, node, ['Up'], 'node.notUp'),
+      () => checkNodeState(world, node, ['Up', 'Paused'], 'node.notUp'),
+      () => checkNodeState(world, node, ['Up'], 'node.alreadyPaused'),
     ]),
+  errorCodes: { 'node.notUp': 5050, 'node.alreadyPaused': ERROR_SUCCESS },
   execute(tx, { node }) {
     const { id } = getNodeByName(tx.world, node);
     tx.patch('node', id, { paused: true });

@@ -1,13 +1,14 @@
-import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { getGenerationRules } from '../../core/generation.ts';
 import type { CommandResult } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { clusterNameResource, getActiveNetworkName } from '../network-names.ts';
-import { resourceState } from '../states.ts';
+import { isResourceStopped } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { checkClusterReachable } from './cluster-checks.ts';
+import { checkClusterReachable, unlessExempt } from './cluster-checks.ts';
 
 export interface RenameCluster {
   readonly type: 'renameCluster';
@@ -18,7 +19,13 @@ export interface RenameCluster {
 function registeredName(world: World): Resource | undefined {
   const resource = clusterNameResource(world);
   if (resource === undefined) return undefined;
-  return ['Offline', 'Failed'].includes(resourceState(world, resource.id)) ? undefined : resource;
+  return isResourceStopped(world, resource.id) ? undefined : resource;
+}
+
+function checkNameStopped(world: World): CheckResult {
+  const resource = registeredName(world);
+  const isRefused = resource !== undefined && !getGenerationRules(world).protocol.renamesClusterOnline;
+  return unlessExempt(world, rejectIf(isRefused, 'resource.notOffline', { resource: resource?.name ?? '' })); // CM-64
 }
 
 /** Adds a warning that the old name stays in use until the resource is restarted. */
@@ -50,8 +57,14 @@ export const renameCluster: CommandSpec<RenameCluster> = {
             'cluster.nameTaken',
             { name },
           ),
+        () => checkNameStopped(world),
       ]),
     ),
+  errorCodes: {
+    'name.tooLong': 1743,
+    'cluster.nameTaken': { 2: 52, 3: 123 },
+    'resource.notOffline': 5019,
+  },
   execute(tx, { name }) {
     const resource = clusterNameResource(tx.world);
     const registered = registeredName(tx.world);

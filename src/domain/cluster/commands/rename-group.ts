@@ -1,8 +1,13 @@
 import { z } from 'zod/mini';
-import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findGroupByName } from '../../core/tables.ts';
-import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkGroupExists,
+  checkObjectName,
+  getGroupByName,
+} from './cluster-checks.ts';
 
 export interface RenameGroup {
   readonly type: 'renameGroup';
@@ -20,7 +25,7 @@ export const renameGroup: CommandSpec<RenameGroup> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkGroupExists(world, group),
-      () => checkNameValid(name),
+      () => checkObjectName(name),
       () => {
         const other = findGroupByName(world, name);
         return rejectIf(other !== undefined && other.id !== getGroupByName(world, group).id, 'name.taken', {
@@ -28,5 +33,6 @@ export const renameGroup: CommandSpec<RenameGroup> = {
         });
       },
     ]),
+  errorCodes: { 'name.empty': 123, 'name.taken': 183 },
   execute: (tx, { group, name }) => tx.patch('group', getGroupByName(tx.world, group).id, { name }),
 };

@@ -1,8 +1,13 @@
 import { z } from 'zod/mini';
-import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findResourceByName } from '../../core/tables.ts';
-import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkObjectName,
+  checkResourceExists,
+  getResourceByName,
+} from './cluster-checks.ts';
 
 export interface RenameResource {
   readonly type: 'renameResource';
@@ -21,7 +26,7 @@ export const renameResource: CommandSpec<RenameResource> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkResourceExists(world, resource),
-      () => checkNameValid(name),
+      () => checkObjectName(name),
       () => {
         const other = findResourceByName(world, name);
         return rejectIf(
@@ -33,6 +38,7 @@ export const renameResource: CommandSpec<RenameResource> = {
         );
       },
     ]),
+  errorCodes: { 'name.empty': 123, 'name.taken': 183 },
   execute: (tx, { resource, name }) =>
     tx.patch('resource', getResourceByName(tx.world, resource).id, { name }),
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { assertDefined, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNetworkByName, rows } from '../../core/tables.ts';
 import type { NetworkRole } from '../world.ts';
-import { checkClusterReachable } from './cluster-checks.ts';
+import { checkClusterReachable, checkObjectName } from './cluster-checks.ts';
 
 export interface SetNetworkProperties {
   readonly type: 'setNetworkProperties';
@@ -34,7 +34,7 @@ export const setNetworkProperties: CommandSpec<SetNetworkProperties> = {
     return runChecks([
       () => checkClusterReachable(world),
       () => rejectIf(row === undefined, 'network.unknown', { network }),
-      () => (name === undefined ? null : checkNameValid(name)),
+      () => (name === undefined ? null : checkObjectName(name)),
       () =>
         rejectIf(
           name !== undefined && others.some((other) => other.name.toLowerCase() === name.toLowerCase()),
@@ -56,6 +56,7 @@ export const setNetworkProperties: CommandSpec<SetNetworkProperties> = {
         ),
     ]);
   },
+  errorCodes: { 'name.empty': 123, 'name.taken': { 2: 5010, 3: 183 } },
   execute(tx, { network, name, role, description }) {
     const row = assertDefined(findNetworkByName(tx.world, network));
     tx.patch('network', row.id, {

@@ -10,9 +10,15 @@ import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { resourceQuorumKind } from '../membership/quorum-kind.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { setCheckpointsLost } from '../resources/registry-checkpoints.ts';
+import { listDirectDependents } from '../resources/resources.ts';
 import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkResourceExists,
+  getResourceByName,
+  unlessExempt,
+} from './cluster-checks.ts';
 
 export interface SetQuorum {
   readonly type: 'setQuorum';
@@ -28,6 +34,25 @@ function checkDiskCanHoldQuorum(world: World, { id, parameters }: Resource): Che
   return (
     rejectIf(hostsMountPoint, 'mount.hostIsQuorum', { letter: disk.volume?.letter ?? '' }) ??
     checkVolumeNotLocked(world, disk.number)
+  );
+}
+
+/** The current quorum resource is exempt, so that its log size can always be changed (CM-67, CM-68). */
+export function checkNewQuorumResource(
+  world: World,
+  { id, name: resource, maintenance }: Resource,
+): CheckResult {
+  if (id === world.cluster?.quorumResource) return null;
+  const dependents = listDirectDependents(world, id).map(({ name }) => name);
+  return (
+    unlessExempt(world, rejectIf(maintenance === true, 'resource.inMaintenance', { resource })) ??
+    unlessExempt(
+      world,
+      rejectIf(dependents.length > 0, 'quorum.hasDependents', {
+        resource,
+        dependents: dependents.join(', '),
+      }),
+    )
   );
 }
 
@@ -58,6 +83,7 @@ export const setQuorum: CommandSpec<SetQuorum> = {
         ),
       () => rejectIf(getResourceByName(world, resource).dependsOn.length > 0, 'quorum.noDependencies'),
       () => checkDiskCanHoldQuorum(world, getResourceByName(world, resource)),
+      () => checkNewQuorumResource(world, getResourceByName(world, resource)),
       () =>
         rejectIf(
           resourceState(world, getResourceByName(world, resource).id) !== 'Online',
@@ -67,6 +93,12 @@ export const setQuorum: CommandSpec<SetQuorum> = {
           },
         ),
     ]),
+  errorCodes: {
+    'quorum.typeCannot': 5025,
+    'resource.notOnline': 5004,
+    'resource.inMaintenance': 5048,
+    'quorum.hasDependents': 5069,
+  },
   execute(tx, { resource, maxLogSizeKb }) {
     const row = getResourceByName(tx.world, resource);
     const { owner } = tx.get('group', row.group);

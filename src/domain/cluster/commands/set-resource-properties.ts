@@ -1,35 +1,32 @@
 import { z } from 'zod/mini';
-import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks, withErrorCode } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { ResourceId } from '../../core/ids.ts';
 import type { CommandResult } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { diskLetterOrMountPath } from '../../windows/volumes.ts';
-import { clusterNameResource } from '../network-names.ts';
 import { listAllParameters } from '../resource-types/resource-type-specs.ts';
-import { findMissingDependencyType, getResourceConfig } from '../resources/completeness.ts';
-import { keepDnsRecords } from '../resources/name-registration.ts';
+import { getResourceConfig } from '../resources/completeness.ts';
 import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
 import { resourceParametersSchema } from '../resources/parameter-schema.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
-import { rebindAddressToNetwork } from '../settle-networks.ts';
-import { resourceState } from '../states.ts';
-import type { Resource, ResourceParameters, RestartAction } from '../world.ts';
+import { applyParameters, getStoredParameters } from '../resources/pending-parameters.ts';
+import { isResourceStopped, resourceState } from '../states.ts';
+import type { Resource, RestartAction } from '../world.ts';
+import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 import {
-  checkClusterReachable,
-  checkNodeIsMember,
-  checkResourceExists,
-  getResourceByName,
-} from './cluster-checks.ts';
+  checkDependencyChanges,
+  checkOwnerChanges,
+  getChangedDependencies,
+  getChangedOwners,
+  type ResourceListChanges,
+  resourceListErrorCodes,
+} from './resource-lists.ts';
 
-export interface SetResourceProperties {
+export interface SetResourceProperties extends ResourceListChanges {
   readonly type: 'setResourceProperties';
   readonly resource: string;
   readonly description?: string;
-  readonly possibleOwners?: string[];
-  readonly dependsOn?: string[];
   readonly separateMonitor?: boolean;
   readonly restartAction?: RestartAction;
   readonly restartThreshold?: number;
@@ -47,39 +44,8 @@ export interface SetResourceProperties {
   readonly parameters?: ResourceParameterFields;
 }
 
-/** Whether `from` is `to` or depends on it transitively. Used to detect dependency cycles (R-25). */
-function dependsTransitively(world: World, from: ResourceId, to: ResourceId): boolean {
-  return (
-    from === to ||
-    assertDefined(world.entities.resource[from]).dependsOn.some((next) =>
-      dependsTransitively(world, next, to),
-    )
-  );
-}
-
-function checkDependencies(world: World, row: Resource, names: readonly string[]): CheckResult {
-  const depends = names.map((name) => getResourceByName(world, name));
-  // An incomplete resource may stay incomplete (C-4), but a complete one must keep its required dependencies.
-  const missing =
-    findMissingDependencyType(getResourceConfig(world, row)) === undefined
-      ? findMissingDependencyType({ ...getResourceConfig(world, row), dependsOn: depends })
-      : undefined;
-  const outsideGroup = depends.find((other) => other.group !== row.group);
-  return (
-    rejectIf(resourceState(world, row.id) !== 'Offline', 'resource.notOffline', { resource: row.name }) ?? // R-25
-    rejectIf(outsideGroup !== undefined, 'resource.otherGroup', { resource: outsideGroup?.name ?? '' }) ??
-    rejectIf(
-      depends.some((other) => dependsTransitively(world, other.id, row.id)),
-      'resource.cycle',
-      { resource: row.name },
-    ) ??
-    rejectIf(missing !== undefined, 'resource.dependencyMissing', { resourceType: missing ?? '' }) ??
-    rejectIf(names.length > 0 && row.id === world.cluster?.quorumResource, 'quorum.noDependencies') // Q-22
-  );
-}
-
 function currentFields(world: World, row: Resource): ResourceParameterFields {
-  const { network, disk, signature: _signature, ...rest } = row.parameters;
+  const { network, disk, signature: _signature, ...rest } = getStoredParameters(row);
   // The network may have been deleted (I-3).
   const networkName = network === undefined ? undefined : world.entities.network[network]?.name;
   return {
@@ -89,16 +55,29 @@ function currentFields(world: World, row: Resource): ResourceParameterFields {
   };
 }
 
-/** Whether a parameter can be changed while its resource is online. */
+/** Whether a change takes effect while its resource is online. */
 const isAdvancedParameter = (key: string): boolean =>
   listAllParameters().some((parameter) => parameter.key === key && 'isAdvanced' in parameter);
 
+/** Whether the change is stored until the resource restarts (CM-33). */
+const isDeferred = (world: World, row: Resource, parameters: ResourceParameterFields): boolean =>
+  resourceState(world, row.id) === 'Online' && !Object.keys(parameters).every(isAdvancedParameter);
+
+/** The resource DLLs refuse to change the disk or Kerberos authentication of an online resource (O-2). */
+function needsStoppedResource(world: World, row: Resource, parameters: ResourceParameterFields): boolean {
+  const current = currentFields(world, row);
+  return (
+    parameters.disk !== undefined ||
+    (parameters.requireKerberos !== undefined &&
+      parameters.requireKerberos !== (current.requireKerberos ?? false))
+  );
+}
+
 function checkParameterChange(world: World, row: Resource, parameters: ResourceParameterFields): CheckResult {
   if (Object.keys(parameters).every(isAdvancedParameter)) return null;
+  const canStore = isDeferred(world, row, parameters) && !needsStoppedResource(world, row, parameters);
   return (
-    rejectIf(!['Offline', 'Failed'].includes(resourceState(world, row.id)), 'resource.notOffline', {
-      resource: row.name,
-    }) ?? // R-28, I-4
+    rejectIf(!isResourceStopped(world, row.id) && !canStore, 'resource.notOffline', { resource: row.name }) ??
     checkResourceParameters(world, {
       resourceType: row.resourceType,
       group: assertDefined(world.entities.group[row.group]),
@@ -109,46 +88,48 @@ function checkParameterChange(world: World, row: Resource, parameters: ResourceP
   );
 }
 
-/** Rejects a maintenance mode change unless the resource is an online Physical Disk (C-4). */
-function checkMaintenanceMode(world: World, row: Resource): CheckResult {
-  const isSupported = row.resourceType === 'Physical Disk' && resourceState(world, row.id) === 'Online';
-  return rejectIf(!isSupported, 'resource.noMaintenance', { resource: row.name });
+/** Rejects a maintenance mode change unless the resource is an online Physical Disk (C-4, CM-34). */
+function checkMaintenanceMode(
+  world: World,
+  { id, name: resource, resourceType, maintenance }: Resource,
+): CheckResult {
+  return (
+    withErrorCode(1, rejectIf(resourceType !== 'Physical Disk', 'resource.noMaintenance', { resource })) ??
+    rejectIf(resourceState(world, id) !== 'Online' && maintenance !== true, 'resource.noMaintenance', {
+      resource,
+    })
+  );
 }
 
 function query(world: World, command: SetResourceProperties): CommandResult {
-  const { resource, possibleOwners, dependsOn, parameters, maintenance } = command;
-  const { looksAliveMs, isAliveMs, pendingTimeoutMs } = command;
+  const { resource, parameters, maintenance, looksAliveMs, isAliveMs, pendingTimeoutMs } = command;
+  const row = () => getResourceByName(world, resource);
   const tooShort = (value: number | undefined, zero: boolean): boolean =>
     value !== undefined && value < 10 && !(zero && value === 0);
-  return runChecks([
+  const result = runChecks([
     () => checkClusterReachable(world),
     () => checkResourceExists(world, resource),
-    () => rejectIf(possibleOwners?.length === 0, 'possibleOwners.empty', { resource }),
-    ...(possibleOwners ?? []).map((node) => () => checkNodeIsMember(world, node)),
-    ...(dependsOn ?? []).map((name) => () => checkResourceExists(world, name)),
+    () => checkOwnerChanges(world, row(), command),
     () =>
       rejectIf(
         tooShort(looksAliveMs, true) || tooShort(isAliveMs, true) || tooShort(pendingTimeoutMs, false),
         'number.outOfRange',
         { low: 10, high: 4294967295 },
       ), // R-33, R-43
-    () =>
-      maintenance === undefined ? null : checkMaintenanceMode(world, getResourceByName(world, resource)),
-    () =>
-      dependsOn === undefined
-        ? null
-        : checkDependencies(world, getResourceByName(world, resource), dependsOn),
-    () =>
-      parameters === undefined
-        ? null
-        : checkParameterChange(world, getResourceByName(world, resource), parameters),
+    () => (maintenance === undefined ? null : checkMaintenanceMode(world, row())),
+    () => checkDependencyChanges(world, row(), command),
+    () => (parameters === undefined ? null : checkParameterChange(world, row(), parameters)),
   ]);
+  return result.ok && parameters !== undefined && isDeferred(world, row(), parameters)
+    ? { ok: true, warnings: [{ reason: 'resource.parametersStored', params: { resource: row().name } }] }
+    : result;
 }
 
-/** Applies parameter changes. Selecting a disk also replaces the signature that the resource looks for. */
-function mergeParameters(world: World, row: Resource, fields: ResourceParameterFields): ResourceParameters {
-  const { signature: _signature, ...others } = row.parameters;
-  return { ...(fields.disk === undefined ? row.parameters : others), ...toStoredParameters(world, fields) };
+function changeParameters(tx: Tx, row: Resource, fields: ResourceParameterFields): void {
+  const changes = toStoredParameters(tx.world, fields);
+  if (isDeferred(tx.world, row, fields))
+    tx.patch('resource', row.id, { pendingParameters: { ...row.pendingParameters, ...changes } });
+  else applyParameters(tx, row, changes);
 }
 
 /** Logs changes to the properties that determine where and whether the resource is restarted. */
@@ -171,7 +152,11 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
       resource: z.string(),
       description: z.optional(z.string()),
       possibleOwners: z.optional(z.array(z.string())),
+      addOwner: z.optional(z.array(z.string())),
+      removeOwner: z.optional(z.array(z.string())),
       dependsOn: z.optional(z.array(z.string())),
+      addDependency: z.optional(z.array(z.string())),
+      removeDependency: z.optional(z.array(z.string())),
       separateMonitor: z.optional(z.boolean()),
       restartAction: z.optional(z.enum(['doNotRestart', 'restart', 'restartAffectGroup'])),
       restartThreshold: z.optional(z.int().check(z.nonnegative())),
@@ -187,39 +172,25 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
   place: 'Cluster Administrator ▸ resource ▸ Properties',
   prompt: 'cluster res <resource> /prop',
   query,
-  execute(
-    tx,
-    {
-      type: _type,
-      resource,
-      possibleOwners,
-      dependsOn,
-      parameters,
-      looksAliveMs,
-      isAliveMs,
-      persistentState,
-      ...fields
-    },
-  ) {
+  errorCodes: { ...resourceListErrorCodes, 'resource.notOffline': 5023 },
+  execute(tx, command) {
+    const { type: _type, resource, parameters, looksAliveMs, isAliveMs, persistentState, ...rest } = command;
+    const { possibleOwners, addOwner, removeOwner, dependsOn, addDependency, removeDependency, ...fields } =
+      rest;
     const row = getResourceByName(tx.world, resource);
-    const name = parameters?.networkName;
-    if ((parameters?.address ?? row.parameters.address) !== row.parameters.address) keepDnsRecords(tx, row);
-    if (name !== undefined && row.id === clusterNameResource(tx.world)?.id) tx.patchCluster({ name }); // G-10
     tx.patch('resource', row.id, {
       ...fields,
-      ...(possibleOwners === undefined
-        ? {}
-        : { possibleOwners: possibleOwners.map((node) => getNodeByName(tx.world, node).id) }),
-      ...(dependsOn === undefined
-        ? {}
-        : { dependsOn: dependsOn.map((name) => getResourceByName(tx.world, name).id) }),
+      ...((possibleOwners ?? addOwner ?? removeOwner) && {
+        possibleOwners: getChangedOwners(tx.world, row, command),
+      }),
+      ...((dependsOn ?? addDependency ?? removeDependency) && {
+        dependsOn: getChangedDependencies(tx.world, row, command),
+      }),
       ...(persistentState === undefined ? {} : { wantOnline: persistentState }), // R-45
       ...(looksAliveMs === undefined ? {} : { looksAliveMs: looksAliveMs === 0 ? null : looksAliveMs }),
       ...(isAliveMs === undefined ? {} : { isAliveMs: isAliveMs === 0 ? null : isAliveMs }),
-      ...(parameters === undefined ? {} : { parameters: mergeParameters(tx.world, row, parameters) }),
     });
-    const isMoved = parameters?.address !== undefined || parameters?.mask !== undefined;
-    if (isMoved && parameters.network === undefined) rebindAddressToNetwork(tx, row.id);
+    if (parameters !== undefined) changeParameters(tx, row, parameters);
     logPolicyChanges(tx, row);
   },
 };

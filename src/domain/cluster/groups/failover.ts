@@ -12,9 +12,10 @@ import {
 } from '../connectivity.ts';
 import { listClusterNodes, quorumResource } from '../members.ts';
 import { listGroupPossibleOwners, listGroupResources } from '../resources/resources.ts';
-import { resourceState } from '../states.ts';
+import { isResourceStopped, resourceState } from '../states.ts';
 import type { Group } from '../world.ts';
 import { type FailoverTrigger, selectFailoverCandidates } from './target-choice.ts';
+import { stopWaiting } from './waiting-groups.ts';
 
 /** Whether the group contains the quorum resource. That group always moves to the quorum owner (P-19). */
 export function isQuorumGroup(world: World, group: Group): boolean {
@@ -97,6 +98,7 @@ function resetFailureCounts(tx: Tx, group: Group): void {
  */
 export function changeGroupOwner(tx: Tx, group: Group, target: NodeId): void {
   const from = group.owner;
+  stopWaiting(tx, group.id);
   tx.patch('group', group.id, { owner: target });
   resetFailureCounts(tx, group);
   if (isQuorumGroup(tx.world, group)) tx.ask('quorum', { type: 'HANDOVER', owner: target });
@@ -109,29 +111,62 @@ export function markResourcesLost(tx: Tx, group: Group): void {
     if (resourceState(tx.world, id) !== 'Offline') tx.ask(resourceChartId(id), { type: 'LOST' });
 }
 
-/**
- * Fails over a group whose owner has left the membership (P-34). If no node is eligible, the group stays
- * offline with its current owner (P-22, N-7). If that owner was evicted, the group is assigned to a remaining
- * member instead (G-7).
- */
-export function failOverOrphanedGroup(tx: Tx, group: Group): void {
-  markResourcesLost(tx, group);
-  const target = pickFailoverTarget(tx, group, 'nodeFailure');
-  if (target === null && tx.get('node', group.owner).clusterMember) {
-    tx.ask(groupChartId(group.id), { type: 'LOST' });
-    return;
-  }
-  const [owner = null] = target === null ? listOperationalMemberIds(tx.world) : [target];
-  if (owner === null) return;
-  const names = tx.world.entities.node;
-  const data = { group: group.name, from: names[group.owner]?.name ?? '', to: names[owner]?.name ?? '' };
-  if (target !== null && listGroupResources(tx.world, group).length > 0)
-    tx.emit('group.failingOver', group.id, data, 'warning');
+function takeOver(tx: Tx, group: Group, owner: NodeId): void {
+  stopWaiting(tx, group.id);
   tx.patch('group', group.id, { owner });
   resetFailureCounts(tx, group);
   const quorum = quorumResource(tx.world);
   if (quorum?.group === group.id) tx.ask(resourceChartId(quorum.id), { type: 'MOUNTED' });
   tx.ask(groupChartId(group.id), { type: 'TAKEN_OVER' });
+}
+
+function failOverTo(tx: Tx, group: Group, target: NodeId): void {
+  const from = group.formerOwner ?? group.owner;
+  const data = {
+    group: group.name,
+    from: tx.find('node', from)?.name ?? '',
+    to: tx.get('node', target).name,
+  };
+  if (from !== target && listGroupResources(tx.world, group).length > 0)
+    tx.emit('group.failingOver', group.id, data, 'warning');
+  takeOver(tx, group, target);
+}
+
+/**
+ * Fails over a group whose owner has left the membership (P-34). If no node is eligible, another member holds
+ * the group offline until one is (P-22, CM-29, CM-57). The group of an evicted owner stays there (G-7).
+ */
+export function failOverOrphanedGroup(tx: Tx, group: Group): void {
+  markResourcesLost(tx, group);
+  const target = pickFailoverTarget(tx, group, 'nodeFailure');
+  if (target === null) assignWithoutTarget(tx, group);
+  else failOverTo(tx, group, target);
+}
+
+function assignWithoutTarget(tx: Tx, group: Group): void {
+  const members = listOperationalMemberIds(tx.world).filter((node) => node !== group.owner);
+  if (!tx.get('node', group.owner).clusterMember) {
+    if (members[0] !== undefined) takeOver(tx, group, members[0]);
+    return;
+  }
+  const reachable = voters(tx.world, group).filter((node) => members.includes(node));
+  const host = reachable.find((node) => !tx.get('node', node).paused) ?? reachable[0];
+  if (host !== undefined && !isQuorumGroup(tx.world, group))
+    tx.patch('group', group.id, { owner: host, formerOwner: group.formerOwner ?? group.owner });
+  tx.ask(groupChartId(group.id), { type: 'LOST' });
+}
+
+/** Starts the groups that were waiting for an eligible node, preferably on their former owners (CM-29). */
+export function placeWaitingGroups(tx: Tx): void {
+  for (const group of rows(tx.world, 'group')) {
+    if (group.formerOwner === undefined) continue;
+    const asLost = { ...group, owner: group.formerOwner };
+    const canReturn = listFailoverTargets(tx.world, group).includes(group.formerOwner);
+    const target = canReturn ? group.formerOwner : pickFailoverTarget(tx, asLost, 'nodeFailure');
+    if (target === null) continue;
+    if (target === group.owner || !hasActiveResources(tx.world, group)) failOverTo(tx, group, target);
+    else tx.ask(groupChartId(group.id), { type: 'MOVE', target, reason: 'failover' });
+  }
 }
 
 /** Returns the groups whose owner is no longer in the agreed membership. */
@@ -142,9 +177,7 @@ export function orphanedGroups(world: World): readonly Group[] {
 
 /** Whether any resource in the group is online or pending. */
 export function hasActiveResources(world: World, group: Group): boolean {
-  return listGroupResources(world, group).some(
-    (resource) => !['Offline', 'Failed'].includes(resourceState(world, resource.id)),
-  );
+  return listGroupResources(world, group).some(({ id }) => !isResourceStopped(world, id));
 }
 
 /** Records a failover, which counts toward the failover threshold (P-10). */

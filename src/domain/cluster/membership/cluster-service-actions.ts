@@ -14,6 +14,7 @@ import {
   hasActiveResources,
   orphanedGroups,
   pickFailoverTarget,
+  placeWaitingGroups,
 } from '../groups/failover.ts';
 import { shouldBeOnline, staysOfflineOnClusterStart } from '../groups/persistent-state.ts';
 import { quorumResource } from '../members.ts';
@@ -175,7 +176,9 @@ export function startGroupsOnNodeUp(tx: Tx, node: NodeId): void {
 /** Reassigns orphaned groups and starts the groups that the node owns. */
 export function startHostedGroups(tx: Tx, node: NodeId): void {
   for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
+  placeWaitingGroups(tx);
   for (const group of listOwnedGroups(tx.world, node)) {
+    if (group.formerOwner !== undefined) continue;
     if (groupState(tx.world, group) !== 'Failed') tx.ask(groupChartId(group.id), { type: 'ONLINE' });
     else startUnblockedResources(tx, group);
   }

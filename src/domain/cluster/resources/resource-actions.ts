@@ -15,6 +15,7 @@ import type { World } from '../../core/world.ts';
 import { breakVolumeLock } from '../../windows/volume-locks.ts';
 import { mountPath } from '../../windows/volumes.ts';
 import { shouldBeOnline } from '../groups/persistent-state.ts';
+import { stopWaiting } from '../groups/waiting-groups.ts';
 import type { ResourceNames } from '../resource-types/resource-type-spec.ts';
 import { resourceTypeSpecs } from '../resource-types/resource-type-specs.ts';
 import {
@@ -29,6 +30,7 @@ import { isCoreResource, isFixQuorumMode } from './core-resources.ts';
 import { logResourceFailure } from './failure-events.ts';
 import { findOnlineBlocker, predictHealthFailure } from './health.ts';
 import { findMountPointProblem } from './mount-points.ts';
+import { applyPendingParameters } from './pending-parameters.ts';
 import { restoreCheckpoints } from './registry-checkpoints.ts';
 import type { ResourceDll } from './resource-dll.ts';
 import { type ResourceFacts, resourceMachine } from './resource-machine.ts';
@@ -200,6 +202,8 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   const stateTo = getTopLevelState(to);
   if (from === 'onlinePending.starting') abortVolumeCheck(tx, resource.parameters.disk);
   if (to === 'onlinePending.starting') {
+    if (group.formerOwner !== undefined && listGroupPossibleOwners(tx.world, group).includes(group.owner))
+      stopWaiting(tx, group.id);
     restoreCheckpoints(tx, resource);
     reportLogReplay(tx, chartId, 'resource.replayStarted');
     tx.emit('resource.starting', resource.id, names(tx, chartId), 'debug');
@@ -213,7 +217,12 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   if (stateFrom === stateTo && to !== 'failed.given') return;
   if (resource.ailment !== null && (stateTo === 'offline' || stateTo === 'failed'))
     tx.patch('resource', resource.id, { ailment: null }); // the faulty process has exited
-  if (resource.maintenance === true && stateTo !== 'online')
+  if (stateTo === 'offline' || stateTo === 'failed') applyPendingParameters(tx, resource.id);
+  if (
+    resource.maintenance === true &&
+    stateTo !== 'online' &&
+    !getGenerationRules(tx.world).protocol.persistsMaintenanceMode
+  )
     tx.patch('resource', resource.id, { maintenance: false }); // C-4
   if (from !== '' && stateTo === 'offline') breakVolumeLock(tx, resource.parameters.disk);
   if (from !== '' && stateFrom !== stateTo) {

@@ -1,7 +1,7 @@
 import { resourceChartId } from '../../core/charts.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { resourceState } from '../states.ts';
+import { isResourceStopped } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { deleteCheckpointCopies } from './registry-checkpoints.ts';
 import type { ResourceDll } from './resource-dll.ts';
@@ -17,9 +17,7 @@ export function listResourceAndDependents(world: World, resource: Resource): rea
 
 /** Finds an online or pending resource among this one and its dependents, which blocks deletion. */
 export function findResourceBlockingDeletion(world: World, resource: Resource): Resource | undefined {
-  return listResourceAndDependents(world, resource).find(
-    (row) => !['Offline', 'Failed'].includes(resourceState(world, row.id)),
-  );
+  return listResourceAndDependents(world, resource).find((row) => !isResourceStopped(world, row.id));
 }
 
 /** Deletes the resource and all its dependents. */

@@ -3,6 +3,7 @@ import {
   checkClusterReachable,
   checkNodeIsMember,
   checkNodeState,
+  unlessExempt,
 } from '../../cluster/commands/cluster-checks.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
@@ -11,7 +12,7 @@ import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { listClusterNodes } from '../../windows/computers.ts';
-import { startDrain } from '../drain-actions.ts';
+import { getDrainStatus, startDrain } from '../drain-actions.ts';
 
 export interface DrainNode {
   readonly type: 'drainNode';
@@ -41,9 +42,19 @@ export const drainNode: CommandSpec<DrainNode> = {
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, command.node),
       () => checkNodeState(world, command.node, ['Up', 'Paused'], 'node.notUp'),
+      () =>
+        unlessExempt(
+          world,
+          rejectIf(
+            getDrainStatus(world, getNodeByName(world, command.node).id) === 'InProgress',
+            'drain.inProgress',
+            { node: command.node },
+          ),
+        ),
       () => (command.to === undefined ? null : checkNodeIsMember(world, command.to)),
       () => rejectIf(!hasDrainTarget(world, command), 'drain.noTarget', { node: command.node }),
     ]),
+  errorCodes: { 'node.notUp': 5050, 'drain.inProgress': 5962, 'drain.noTarget': 5050 },
   execute(tx, { node, to, force = false }) {
     const target = to === undefined ? undefined : getNodeByName(tx.world, to).id;
     startDrain(tx, getNodeByName(tx.world, node).id, target, force);

@@ -1,6 +1,11 @@
 import { z } from 'zod/mini';
-import { resumeNode } from '../../cluster/commands/resume-node.ts';
+import {
+  checkClusterReachable,
+  checkNodeIsMember,
+  checkNodeState,
+} from '../../cluster/commands/cluster-checks.ts';
 import { msUntilFailbackWindow } from '../../cluster/groups/failback.ts';
+import { runChecks, withErrorCode } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { listDrainedGroups, setPaused } from '../drain-actions.ts';
@@ -19,7 +24,14 @@ export const resumeClusterNode: CommandSpec<ResumeClusterNode> = {
   place: 'PowerShell',
   prompt: 'Resume-ClusterNode <node> [-Failback <policy>]',
   schema: () => z.strictObject({ node: z.string(), failback: z.optional(z.enum(['immediate', 'policy'])) }),
-  query: (world, { node }) => resumeNode.query(world, { type: 'resumeNode', node }),
+  query: (world, { node }) =>
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkNodeIsMember(world, node),
+      () => withErrorCode(5050, checkNodeState(world, node, ['Up', 'Paused'], 'node.notPaused')),
+      () => checkNodeState(world, node, ['Paused'], 'node.notPaused'),
+    ]),
+  errorCodes: { 'node.notPaused': 5058 },
   execute(tx, { node, failback }) {
     const { id } = getNodeByName(tx.world, node);
     setPaused(tx, id, false);

@@ -4,6 +4,7 @@ import {
   checkNodeState,
   getResourceByName,
 } from '../../cluster/commands/cluster-checks.ts';
+import { checkNewQuorumResource } from '../../cluster/commands/set-quorum.ts';
 import { listOperationalMemberIds } from '../../cluster/connectivity.ts';
 import { findWitnessResource, getCoreGroup, patchDynamicQuorum } from '../../cluster/dynamic-quorum/state.ts';
 import {
@@ -51,6 +52,7 @@ function checkDisk(world: World, resource: string, node: NodeId): CheckResult {
   const isSuitable = disk?.volume?.fileSystem === 'NTFS' && disk.sizeMb >= MIN_WITNESS_DISK_MB; // WS-85
   return (
     (isWitness ? null : checkDiskAvailable(world, resource)) ??
+    checkNewQuorumResource(world, assertDefined(row)) ??
     rejectIf(!isSuitable, 'witness.diskUnsuitable', { resource }) ??
     rejectIf(findDiskProblem(world, assertDefined(row), node) !== null, 'witness.unreachable', {
       witness: resource,
@@ -126,6 +128,7 @@ export const setWitness: CommandSpec<SetWitness> = {
       () => checkNodeState(world, nameOf(world, getCoreGroup(world).owner), ['Up', 'Paused'], 'node.notUp'),
       ...listOperationalMemberIds(world).map((node) => () => checkAccess(world, command, node)),
     ]),
+  errorCodes: { 'resource.inMaintenance': 5023, 'quorum.hasDependents': 5069 },
   execute(tx, { witness }) {
     const previous = findWitnessResource(tx.world);
     if (previous !== undefined) removeWitness(tx, previous);

@@ -1,3 +1,4 @@
+import { getServingNode } from '../../cluster/groups/waiting-groups.ts';
 import type { Group } from '../../cluster/world.ts';
 import type { FaultTarget } from '../../core/faults.ts';
 import type { PortId } from '../../core/ids.ts';
@@ -23,7 +24,7 @@ type TargetKind = FaultTarget['kind'];
 type Named = { readonly name: string } | null | undefined;
 
 const ownerOf = (world: World, group: Group | undefined): Named =>
-  group === undefined ? null : world.entities.node[group.owner];
+  group === undefined ? null : world.entities.node[getServingNode(group)];
 
 function ownerOfFirstService(world: World): Named {
   const [service] = listScoredServices(world);

@@ -312,8 +312,8 @@ describe('New Resource (U-24, U-26)', () => {
   it("distinguishes a Network Name resource's name from its network name", () => {
     const name = { resourceType: 'Network Name' } as const;
     expect(rejectionOn('resource', { ...name, resource: 'Cluster Name' })).toBe('name.taken');
-    expect(rejectionOn('resource', { ...name, resource: 'A*' })).toBe('name.invalidCharacters');
-    expect(rejectionOn('resource', { ...name, resource: 'x'.repeat(101) })).toBe('name.tooLong');
+    expect(rejectionOn('resource', { ...name, resource: 'A"' })).toBe('name.invalidCharacters');
+    expect(rejectionOn('resource', { ...name, resource: 'x'.repeat(256) })).toBe('name.tooLong');
     const typed = { ...start, ...name, resource: 'New' };
     const pageOf = (reason: ReasonCode, params: ReasonParams) =>
       newResourceWizardSpec.findErrorPage(reason, typed, params);

@@ -149,7 +149,20 @@ describe('cluster.log', () => {
   it('is append-only, even when the quorum resource changes', () => {
     const growing = powerCut();
     const before = linesOf(growing.world, 'NODE2');
-    growing.do({ type: 'setQuorum', resource: 'Disk S:' });
+    growing.do({
+      type: 'createResource',
+      resource: 'Votes',
+      description: '',
+      resourceType: 'Majority Node Set',
+      group: 'Cluster Group',
+      separateMonitor: false,
+      possibleOwners: [],
+      dependsOn: [],
+      parameters: {},
+    });
+    growing.do({ type: 'onlineResource', resource: 'Votes' });
+    growing.wait(minutes(1));
+    growing.do({ type: 'setQuorum', resource: 'Votes' });
     growing.wait(minutes(1));
     const lines = linesOf(growing.world, 'NODE2');
     expect(lines.slice(0, before.length)).toEqual(before);

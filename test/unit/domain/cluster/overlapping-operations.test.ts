@@ -126,13 +126,13 @@ describe('a group that is being moved', () => {
   });
 });
 
-test('a resource cannot move to a group on another node while it shares a dependency with an online resource (R-21)', () => {
+test('a resource cannot move to a group on another node, even while it is offline (CM-31)', () => {
   const run = createClusterRun();
   run.do({ type: 'offlineResource', resource: mta });
   run.do({ type: 'moveGroup', group: 'Disk Group 1', to: 'NODE2' });
   run.wait(minutes(1));
   const result = run.try({ type: 'changeResourceGroup', resource: mta, group: 'Disk Group 1' });
-  expect(result).toMatchObject({ ok: false, reason: 'resource.notOffline' });
+  expect(result).toMatchObject({ ok: false, reason: 'resource.groupOnOtherNode', errorCode: 5016 });
 });
 
 /** Pauses NODE2, then cuts power to the node that owns every group. */
@@ -145,11 +145,11 @@ function pausedSurvivor(): EngineHarness {
 }
 
 describe('a paused node that is the only survivor', () => {
-  test('takes over only the Cluster Group and starts only the quorum resource (N-3, N-7, N-12, P-19, P-22)', () => {
+  test('takes over the groups, but starts only the quorum resource (N-3, N-7, N-12, P-19, CM-57)', () => {
     const { world } = pausedSurvivor();
     expect(nodeState(world, 'node:NODE2')).toBe('Paused');
     expect(quorumOwner(world)).toBe('node:NODE2');
-    expect([ownerOf(world, 'Cluster Group'), ownerOf(world, 'EVS1')]).toEqual(['node:NODE2', 'node:NODE1']);
+    expect([ownerOf(world, 'Cluster Group'), ownerOf(world, 'EVS1')]).toEqual(['node:NODE2', 'node:NODE2']);
     expect([state(world, 'Disk Q:'), state(world, 'Cluster Name'), state(world, 'SA (EVS1)')]).toEqual([
       'Online',
       'Offline',

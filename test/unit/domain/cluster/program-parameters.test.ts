@@ -110,6 +110,8 @@ describe('File Share, Print Spooler and generic resource parameters', () => {
     run.do({ type: 'onlineResource', resource: 'Later' });
     run.wait(minutes(1));
     expect(resourceState(run.world, findResourceByName(run.world, 'Later')?.id ?? 'res:')).toBe('Online');
-    expect(run.try(set({ remark: 'For all' }))).toMatchObject({ reason: 'resource.notOffline' });
+    expect(run.try(set({ remark: 'For all' }))).toMatchObject({
+      warnings: [{ reason: 'resource.parametersStored' }],
+    });
   });
 });
