@@ -261,8 +261,12 @@ items:
           affect: Clear the Affect the group check box for Outbox.
           regroup: Move Outbox to a new, empty resource group.
         why:
-          application: Deleting a resource also deletes the resources that depend on it, so remove this link first.
-          disk: The disk is not at risk, because it does not depend on Outbox. FaxApp would still be deleted.
+          application: >-
+            While FaxApp depends on Outbox, Cluster Administrator would delete both, and cluster.exe refuses
+            the deletion.
+          disk: >-
+            The disk is not at risk, because it does not depend on Outbox. FaxApp would still depend on the
+            share.
           affect: This setting controls failover after a failure. It has no effect on a deletion.
           regroup: >-
             A resource cannot be moved apart from its dependency tree, so FaxApp would still depend on Outbox.
@@ -281,8 +285,12 @@ items:
           affect: Für Outbox die Option „Auf die Gruppe auswirken“ deaktivieren.
           regroup: Outbox in eine neue, leere Ressourcengruppe verschieben.
         why:
-          application: Mit einer Ressource werden auch alle Ressourcen gelöscht, die von ihr abhängen.
-          disk: Der Datenträger hängt nicht von Outbox ab und ist nicht gefährdet. FaxApp würde trotzdem gelöscht.
+          application: >-
+            Solange FaxApp von Outbox abhängt, würde die Clusterverwaltung beide löschen, und cluster.exe
+            lehnt das Löschen ab.
+          disk: >-
+            Der Datenträger hängt nicht von Outbox ab und ist nicht gefährdet. FaxApp hinge weiterhin von der
+            Freigabe ab.
           affect: Die Option steuert das Failover nach einem Fehler. Auf das Löschen wirkt sie sich nicht aus.
           regroup: >-
             Eine Ressource lässt sich nur mit ihrer gesamten Abhängigkeitsstruktur verschieben. FaxApp hinge

@@ -167,7 +167,9 @@ items:
           restart: Restart both nodes so that they detect the LUN.
         why:
           dumpcfg: The cluster identifies the disk by its signature. Restoring the signature leaves the data unchanged.
-          recreate: Deleting the disk resource also deletes the System Attendant and the other resources that depend on it.
+          recreate: >-
+            You cannot delete the disk resource without also deleting the System Attendant and the other
+            resources that depend on it.
           letter: The cluster looks for the disk by its signature, not by its drive letter.
           restart: The nodes already detect the LUN. Its signature is stored on the disk and survives a restart.
       de:
@@ -187,7 +189,9 @@ items:
           restart: Beide Knoten neu starten, damit sie die LUN wieder erkennen.
         why:
           dumpcfg: Der Cluster erkennt den Datenträger an der Signatur. Das Zurückschreiben lässt die Daten unverändert.
-          recreate: Mit der Datenträgerressource werden auch die Systemaufsicht und alle weiteren abhängigen Ressourcen gelöscht.
+          recreate: >-
+            Die Datenträgerressource lässt sich nur zusammen mit der Systemaufsicht und allen weiteren
+            abhängigen Ressourcen löschen.
           letter: Der Cluster sucht den Datenträger anhand der Signatur, nicht anhand des Laufwerkbuchstabens.
           restart: Die Knoten erkennen die LUN bereits. Die Signatur ist auf dem Datenträger gespeichert und übersteht den Neustart.
 

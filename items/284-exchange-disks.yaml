@@ -115,7 +115,7 @@ items:
           online: Bring the EVS1 group online.
           path: Change the database path, and verify that the store mounts.
         why:
-          offline: You can change the dependencies of a resource only while it is offline.
+          offline: You cannot change the dependencies of a resource while it is online.
           dependency: Exchange accepts only disks on which the System Attendant depends.
           online: This starts the System Attendant and all the resources that went offline with it.
           path: Exchange System Manager dismounts the store, moves the files and mounts the store again.
@@ -133,7 +133,7 @@ items:
           online: Die Gruppe EVS1 online schalten.
           path: Den Datenbankpfad ändern und prüfen, ob der Speicher bereitgestellt wird.
         why:
-          offline: Die Abhängigkeiten einer Ressource lassen sich nur ändern, wenn sie offline ist.
+          offline: Die Abhängigkeiten einer Ressource lassen sich nicht ändern, solange sie online ist.
           dependency: Exchange akzeptiert nur Datenträger, von denen die Systemaufsicht abhängt.
           online: Das startet die Systemaufsicht und alle Ressourcen, die mit ihr offline gegangen sind.
           path:

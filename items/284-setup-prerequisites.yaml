@@ -342,6 +342,7 @@ items:
       - within: { time: 5m, expect: { group: Mail, state: Online } }
       - move: { group: Mail, to: NODE2 }
       - within: { time: 5m, expect: { group: Mail, owner: NODE2, state: Online } }
+      - expect: { resource: SA, state: Online }
     options:
       - id: split
         right: true

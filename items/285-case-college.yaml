@@ -335,7 +335,7 @@ cases:
                 The Exchange program files are local to each node. Install them after the server has joined the
                 cluster.
               standby: A passive node hosts no virtual server. A three-node cluster is limited to two.
-              pause: A paused node cannot accept groups, even during a failover.
+              pause: A paused node cannot bring a group online, even after a failover.
               forest: ForestPrep is required once for the forest. It does not prepare an individual server.
           de:
             question: >-
@@ -359,5 +359,5 @@ cases:
                 Die Exchange-Programmdateien liegen lokal auf jedem Knoten. Installieren Sie sie nach dem Beitritt
                 zum Cluster.
               standby: Ein passiver Knoten führt keinen virtuellen Server aus. Bei drei Knoten sind höchstens zwei zulässig.
-              pause: Ein angehaltener Knoten übernimmt auch bei einem Failover keine Gruppen.
+              pause: Ein angehaltener Knoten schaltet auch nach einem Failover keine Gruppe online.
               forest: ForestPrep ist einmal pro Gesamtstruktur nötig und bereitet keinen einzelnen Server vor.

@@ -89,7 +89,11 @@ items:
         }
       - { online: { resource: MSDTC } }
       - { wait: 1m }
-    goal: [{ online: { group: MAIL } }, { wait: 5m }, { expect: { group: MAIL, state: Online } }]
+    goal:
+      - { online: { group: MAIL } }
+      - { wait: 5m }
+      - { expect: { group: MAIL, state: Online } }
+      - { expect: { resource: SA, state: Online } }
     options:
       - { id: forest, do: [{ setup: { node: MX1, do: forestPrep } }, { wait: 20m }] }
       - { id: domain, do: [{ setup: { node: MX1, do: domainPrep } }, { wait: 10m }] }

@@ -384,7 +384,8 @@ items:
       - { expect: { group: Files, owner: B, state: Online } }
     options:
       - { id: move, do: [{ move: { group: Files, to: B } }, { wait: 2m }] }
-      - { id: off, do: [{ shutdown: A }, { wait: 5m }] }
+      - id: off
+        do: [{ shutdown: A }, { always: { for: 5m, expect: { group: Files, owner: B, state: Online } } }]
       - { id: swap, do: [{ takeOut: A/nic2 }, { fit: { part: A/nic2 } }, { wait: 5m }] }
       - { id: start, do: [{ powerOn: A }, { wait: 10m }] }
     text:

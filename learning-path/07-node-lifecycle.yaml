@@ -278,10 +278,11 @@ check:
             de: NODE2 bleibt angehalten und startet EVS1 nicht.
       explanation:
         en: >-
-          A paused node accepts no groups, even in an emergency. Always resume a node when you have finished.
+          As the last node, NODE2 takes ownership of EVS1, but a paused node cannot bring a group online.
+          Always resume a node when you have finished.
         de: >-
-          Ein angehaltener Knoten nimmt auch im Notfall keine Gruppen an. Setzen Sie einen Knoten nach der
-          Arbeit immer fort.
+          Als letzter Knoten wird NODE2 zwar Besitzer von EVS1, doch ein angehaltener Knoten schaltet keine
+          Gruppe online. Setzen Sie einen Knoten nach der Arbeit immer fort.
 
   - id: first-update
     taughtBy: rolling

@@ -42,7 +42,7 @@ items:
       - { fault: { kind: power, node: A } }
       - { within: { time: 1m, expect: { group: G1, owner: C, state: Online } } }
       - { fault: { kind: power, node: C } }
-      - { never: { for: 5m, expect: { group: G1, owner: B } } }
+      - { never: { for: 5m, expect: { group: G1, owner: B, state: Online } } }
     options:
       - { id: possible, right: true, do: [{ set: { resource: R1, possibleOwners: [A, C] } }] }
       - { id: preferred, do: [{ set: { group: G1, preferredOwners: [A, C] } }] }

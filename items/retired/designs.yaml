@@ -160,8 +160,7 @@ items:
       - { fault: { kind: power, node: A } }
       - { within: { time: 1m, expect: { group: G1, owner: C, state: Online } } }
       - { fault: { kind: power, node: C } }
-      - { wait: 3m }
-      - { expect: { group: G1, ownerNot: B } }
+      - { never: { for: 3m, expect: { group: G1, owner: B, state: Online } } }
       - { expect: { group: G2, state: Online } }
     options:
       - {

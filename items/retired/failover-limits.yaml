@@ -199,6 +199,8 @@ items:
       - { wait: 1m }
     goal:
       - { move: { group: G1, to: A } }
+      - { wait: 10s }
+      - { online: { group: G1 } }
       - { within: { time: 1m, expect: { group: G1, owner: A, state: Online } } }
     options:
       - { id: possible, right: true, do: [{ set: { resource: R1, possibleOwners: [A, B, C] } }] }

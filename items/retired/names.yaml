@@ -83,11 +83,7 @@ items:
       - { online: { resource: Name } }
       - { within: { time: 20s, expect: { resource: Name, state: Online } } }
     options:
-      - {
-          id: clear,
-          right: true,
-          do: [{ offline: { resource: Name } }, { wait: 5s }, { set: { resource: Name, requireDns: false } }],
-        }
+      - { id: clear, right: true, do: [{ set: { resource: Name, requireDns: false } }] }
       - {
           id: address,
           do:

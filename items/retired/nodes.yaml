@@ -196,7 +196,7 @@ items:
           pause: "Pause it."
           quorum: "Move the Cluster Group to another node."
         why:
-          stop: "Only a node that is down can be evicted."
+          stop: "Cluster Administrator evicts a node only if it is down."
           pause: "A paused node is still a member."
           quorum: "What runs on other nodes does not matter."
       de:
@@ -206,7 +206,7 @@ items:
           pause: "Ihn anhalten."
           quorum: "Die Clustergruppe auf einen anderen Knoten verschieben."
         why:
-          stop: "Nur ein inaktiver Knoten lässt sich entfernen."
+          stop: "Die Clusterverwaltung entfernt nur inaktive Knoten."
           pause: "Ein angehaltener Knoten ist noch Mitglied."
           quorum: "Was auf anderen Knoten läuft, spielt keine Rolle."
   - id: hung-cluster-service

@@ -26,21 +26,8 @@ items:
       - { online: { resource: FILES } }
       - { within: { time: 30s, expect: { resource: FILES, state: Online } } }
     options:
-      - {
-          id: object,
-          right: true,
-          do:
-            [
-              { offline: { resource: FILES } },
-              { wait: 5s },
-              { run: "cluster res FILES /priv RequireKerberos=1" },
-            ],
-        }
-      - {
-          id: dns,
-          do:
-            [{ offline: { resource: FILES } }, { wait: 5s }, { set: { resource: FILES, requireDns: true } }],
-        }
+      - { id: object, right: true, do: [{ run: "cluster res FILES /priv RequireKerberos=1" }] }
+      - { id: dns, do: [{ set: { resource: FILES, requireDns: true } }] }
       - {
           id: address,
           do:

@@ -284,7 +284,7 @@ items:
       }
     steps:
       - { fail: R1 }
-      - { offline: { resource: R1 } }
+      - { offline: { group: G1 } }
       - { wait: 10s }
       - { move: { group: G1, to: B } }
     options:
@@ -297,7 +297,7 @@ items:
       - { id: failed, holds: [{ wait: 1m }, { expect: { resource: R1, state: Failed, owner: B } }] }
     text:
       en:
-        question: "R1 has failed. A colleague takes it offline, then moves the group to the other node. Which state has R1 there?"
+        question: "R1 has failed. A colleague takes its group offline, and then moves the group to the other node. What is the state of R1 there?"
         options:
           offline: "Offline"
           online: "Online"
@@ -305,9 +305,9 @@ items:
         why:
           offline: "Offline was the last thing that somebody asked for."
           online: "So it would be if the failed resource had been moved as it was."
-          failed: "Taking it offline has ended that state."
+          failed: "Taking the group offline cleared the Failed state."
       de:
-        question: "R1 ist fehlgeschlagen. Eine Kollegin schaltet die Ressource offline und verschiebt dann die Gruppe auf den anderen Knoten. Welchen Status hat R1 dort?"
+        question: "R1 ist fehlgeschlagen. Eine Kollegin schaltet die Gruppe offline und verschiebt sie dann auf den anderen Knoten. Welchen Status hat R1 dort?"
         options:
           offline: "Offline"
           online: "Online"

@@ -292,14 +292,13 @@ items:
       - { run: "cluster res Docs /priv Path=\"X:\\Public\"" }
       - { online: { resource: Docs } }
       - { wait: 20s }
-      - { offline: { resource: Docs } }
     goal:
       - { online: { resource: Docs } }
       - { within: { time: 20s, expect: { resource: Docs, state: Online } } }
     options:
       - { id: folder, right: true, do: [{ run: "cluster res Docs /priv Path=\"C:\\Public\"" }] }
       - { id: limit, do: [{ run: "cluster res Docs /priv MaxUsers=20" }] }
-      - { id: node, do: [{ move: { group: G1, to: B } }, { wait: 20s }, { offline: { resource: Docs } }] }
+      - { id: node, do: [{ move: { group: G1, to: B } }, { wait: 20s }] }
     text:
       en:
         question: "A file share was pointed to X:\\Public and fails with event 1053. What is the reason?"

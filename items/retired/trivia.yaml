@@ -738,8 +738,7 @@ items:
       - set: { resource: ARCHIVE1, requireKerberos: false, requireDns: false, affectGroup: false }
       - online: { resource: ARCHIVE1 }
       - wait: 5m
-      - offline: { resource: ARCHIVE1 }
-      - wait: 1m
+      - expect: { resource: ARCHIVE1, state: Failed }
     screen:
       node: NODE1
       console: cluster-administrator
@@ -771,7 +770,7 @@ items:
           A colleague accidentally deleted the Network Name resource ARCHIVE1 from your Windows Server 2003
           cluster and re-created it with the default settings. The name now fails immediately, although its IP
           address is online and no other computer uses the name. Active Directory still contains the enabled
-          computer object that the cluster created for ARCHIVE1. You have taken the resource offline.
+          computer object that the cluster created for ARCHIVE1.
 
           You need to bring the name online without deleting that object. Which control should you use?
         options:
@@ -789,10 +788,10 @@ items:
           Ein Kollege hat in Ihrem Windows Server 2003-Cluster versehentlich die Netzwerknamenressource
           ARCHIVE1 gelöscht und mit den Standardeinstellungen neu erstellt. Seitdem schlägt sie sofort fehl,
           obwohl ihre IP-Adresse online ist und kein anderer Computer den Namen verwendet. Das vom Cluster
-          angelegte Computerobjekt ARCHIVE1 ist noch vorhanden und aktiviert. Sie haben die Ressource offline
-          geschaltet.
+          angelegte Computerobjekt ARCHIVE1 ist noch vorhanden und aktiviert.
 
-          Sie müssen den Namen online schalten, ohne das Objekt zu löschen. Welches Steuerelement verwenden Sie?
+          Sie müssen den Namen online schalten, ohne das Objekt zu löschen. Welches Steuerelement verwenden
+          Sie?
         options:
           kerberos: Das Kontrollkästchen „Kerberos-Authentifizierung aktivieren“
           dns: Das Kontrollkästchen „DNS-Registrierung muss erfolgreich sein“

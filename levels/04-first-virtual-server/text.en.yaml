@@ -41,7 +41,7 @@ objectives:
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
           enter EVS1 as the network name.
-        - Right-click Disk S and select “Change Group” > EVS1.
+        - Right-click Disk S and select “Change Group” > EVS1. Both groups must be on the same node.
         - Bring the EVS1 group online.
         - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
         - >-

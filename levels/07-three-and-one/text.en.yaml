@@ -70,7 +70,7 @@ objectives:
       - Verify that EVS2 fails over to the passive node.
       - - Select “Skip to the next alert” in the top bar.
         - >-
-          If EVS2 remains in the Failed state, take it offline. Then move the group to the passive node and
+          If EVS2 remains in the Failed state, take the group offline. Then move it to the passive node and
           bring it online.
 lessons:
   - >-

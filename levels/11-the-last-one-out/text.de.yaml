@@ -66,7 +66,9 @@ objectives:
       - >-
         Solange NODE3 zum Cluster gehört, kommt er als Failoverziel infrage. Ein virtueller Server könnte dort
         jedoch nicht starten.
-      - Bevor Sie einen Knoten entfernen können, müssen Sie den Clusterdienst auf diesem Knoten beenden.
+      - >-
+        Bevor Sie einen Knoten in der Clusterverwaltung entfernen können, müssen Sie den Clusterdienst auf
+        diesem Knoten beenden.
       - >-
         Öffnen Sie auf einem anderen Knoten die Clusterverwaltung. Klicken Sie mit der rechten Maustaste auf
         NODE3 und wählen Sie „Clusterdienst beenden“. Sobald NODE3 inaktiv ist, wählen Sie „Knoten entfernen“.

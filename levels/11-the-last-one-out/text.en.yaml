@@ -58,7 +58,7 @@ objectives:
       - >-
         Until you evict NODE3, it remains a possible failover target. However, a virtual server cannot start
         on a node without Exchange.
-      - Before you can evict a node, you must stop its Cluster service.
+      - Before you can evict a node in Cluster Administrator, you must stop its Cluster service.
       - >-
         In Cluster Administrator on another node, right-click NODE3 and select “Stop Cluster Service”. When
         the node's state changes to Down, select “Evict Node”.

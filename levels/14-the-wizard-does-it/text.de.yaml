@@ -59,8 +59,8 @@ objectives:
         Der Assistent zeigt an, warum NODE2 nicht hinzugefügt werden kann. Prüfen Sie, wo das Quorum
         gespeichert ist und ob ein zweiter Knoten darauf zugreifen könnte.
       - >-
-        Ein lokales Quorum unterstützt nur einen Knoten. Eine andere Ressource, die sich als Quorum eignet,
-        ist bereits online.
+        Ein lokales Quorum unterstützt nur einen Knoten. Ein Datenträger, von dem keine andere Ressource
+        abhängt, ist bereits online und eignet sich als Quorum.
       - - Wählen Sie in den Clustereigenschaften auf der Registerkarte „Quorum“ die Ressource Disk Q aus.
         - >-
           Wählen Sie „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“ und geben Sie NODE2 an.

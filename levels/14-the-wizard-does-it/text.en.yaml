@@ -57,8 +57,8 @@ objectives:
         The Add Nodes Wizard reports why it cannot add NODE2. Check where the quorum is stored and whether a
         second node could access it.
       - >-
-        A local quorum supports only one node. The cluster already has another online resource that can serve
-        as the quorum resource.
+        A local quorum supports only one node. The cluster already has an online disk that can serve as the
+        quorum resource, because no other resource depends on it.
       - - Open the cluster properties. On the “Quorum” tab, select Disk Q.
         - >-
           Select “File” > “Open Connection” > “Add nodes to cluster”. Add NODE2, using the password listed

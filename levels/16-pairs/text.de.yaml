@@ -48,9 +48,9 @@ objectives:
         oder NODE4 zu starten.
       - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
-          Falls der Start von EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, korrigieren
-          Sie die Liste der möglichen Besitzer. Verschieben Sie die Gruppe dann auf NODE2 und schalten Sie sie
-          online.
+          Falls der Start von EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, verschieben
+          Sie die Gruppe auf NODE2 und schalten Sie sie online. Korrigieren Sie dann die Liste der möglichen
+          Besitzer.
   pair-again:
     title: Redundanz im ersten Paar wiederherstellen
     hints:

@@ -47,8 +47,8 @@ objectives:
         or NODE4.
       - - Select “Skip to the next alert” in the top bar.
         - >-
-          If EVS1 has failed on a node that cannot access Disk S, correct the possible owners. Then move the
-          group to NODE2 and bring it online.
+          If EVS1 has failed on a node that cannot access Disk S, move the group to NODE2 and bring it online.
+          Then correct the possible owners.
   pair-again:
     title: Restore redundancy in the first pair
     hints:

@@ -88,14 +88,19 @@ objectives:
         die Registerkarte „Quorum“.
       - >-
         Sie können die Quorumressource im laufenden Betrieb wechseln. Wenn der Quorumdatenträger bereits
-        ausgefallen ist, müssen Sie zuerst einen Knoten ohne Quorum starten.
+        ausgefallen ist, müssen Sie zuerst einen Knoten ohne Quorum starten. Ein Datenträger mit abhängigen
+        Ressourcen lässt sich nicht als Quorum auswählen.
       - - >-
           Wenn der Cluster noch läuft und Disk T als Quorumdatenträger verwendet, wählen Sie auf der
-          Registerkarte „Quorum“ die Ressource Disk Q aus. Die übrigen Schritte entfallen dann.
+          Registerkarte „Quorum“ die Ressource Disk Q aus. Falls MSDTC von Disk Q abhängt, schalten Sie MSDTC
+          vorher offline, löschen Sie die Ressource und erstellen Sie sie danach neu. Die übrigen Schritte
+          entfallen dann.
         - >-
           Wenn der Cluster ausgefallen ist, beenden Sie den Clusterdienst auf beiden Knoten. Führen Sie auf
           NODE1 an der Eingabeaufforderung `net start clussvc /fixquorum` aus.
-        - Schalten Sie Disk Q online und legen Sie diesen Datenträger als Quorumressource fest.
+        - >-
+          Schalten Sie Disk Q online und legen Sie diesen Datenträger als Quorumressource fest. Falls MSDTC
+          von Disk Q abhängt, löschen Sie MSDTC vorher und erstellen Sie die Ressource danach neu.
         - >-
           Beenden Sie den Clusterdienst auf NODE1 und starten Sie ihn ohne `/fixquorum` neu. Starten Sie den
           Dienst anschließend auf NODE2.

@@ -82,14 +82,18 @@ objectives:
       - Does the cluster depend on a disk in ARRAY2? Check the “Quorum” tab in the cluster properties.
       - >-
         You can change the quorum resource while the cluster is running. If the quorum disk has already
-        failed, you must first start one node without a quorum.
+        failed, you must first start one node without a quorum. A disk with dependent resources cannot become
+        the quorum disk.
       - - >-
           If the cluster is still running with Disk T as its quorum disk, open the “Quorum” tab and select
-          Disk Q. You can then skip the remaining steps.
+          Disk Q. If MSDTC depends on Disk Q, take MSDTC offline and delete it first, and re-create it
+          afterward. You can then skip the remaining steps.
         - >-
           If the cluster is down, stop the Cluster service on both nodes. At a command prompt on NODE1, run
           `net start clussvc /fixquorum`.
-        - Bring Disk Q online and select it as the quorum resource.
+        - >-
+          Bring Disk Q online and select it as the quorum resource. If MSDTC depends on Disk Q, delete MSDTC
+          first and re-create it afterward.
         - >-
           On NODE1, stop the Cluster service and start it again without `/fixquorum`. Then start the service
           on NODE2.

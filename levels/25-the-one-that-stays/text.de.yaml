@@ -30,8 +30,8 @@ objectives:
     title: NODE2 aus dem Cluster entfernen
     hints:
       - >-
-        Bevor Sie einen Knoten entfernen, müssen Sie den Clusterdienst auf diesem Knoten beenden. Welche
-        Gruppen laufen noch auf NODE2?
+        Bevor Sie einen Knoten in der Clusterverwaltung entfernen, müssen Sie den Clusterdienst auf diesem
+        Knoten beenden. Welche Gruppen laufen noch auf NODE2?
       - >-
         Verschieben Sie EVS1 auf NODE1 und warten Sie, bis die Gruppe online ist. Beenden Sie dann den
         Clusterdienst auf NODE2 oder fahren Sie den Server herunter.

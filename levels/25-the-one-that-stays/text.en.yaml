@@ -27,7 +27,9 @@ objectives:
   alone:
     title: Evict NODE2 from the cluster
     hints:
-      - Before you evict a node, you must stop its Cluster service. Which groups does NODE2 still host?
+      - >-
+        Before you evict a node in Cluster Administrator, you must stop its Cluster service. Which groups does
+        NODE2 still host?
       - >-
         Move EVS1 to NODE1 and wait for it to come online. Then stop the Cluster service on NODE2, or shut
         down the server.

@@ -103,9 +103,10 @@ causes:
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
       - >-
-        Lässt sich ein Objekt nicht wiederherstellen, schalten Sie den Namen offline, deaktivieren Sie die
-        Kerberos-Authentifizierung und schalten Sie ihn online. Aktivieren Sie Kerberos danach auf demselben
-        Weg wieder und schalten Sie die Gruppe online. Der Clusterdienst legt ein neues Objekt an.
+        Lässt sich ein Objekt nicht wiederherstellen, deaktivieren Sie die Kerberos-Authentifizierung, solange
+        der Name offline oder fehlgeschlagen ist, und schalten Sie ihn online. Schalten Sie ihn danach
+        offline, aktivieren Sie Kerberos wieder und schalten Sie die Gruppe online. Der Clusterdienst legt ein
+        neues Objekt an.
     takeaway: >-
       Der Clusterdienst ändert das Kennwort des Computerobjekts eines virtuellen Servers nie.
       Bereinigungsskripts halten das Objekt deshalb für ungenutzt. Nehmen Sie diese Objekte von jeder
@@ -174,8 +175,8 @@ tempting:
     Ohne Kerberos lässt sich der Netzwerkname online schalten, die Clients müssen dann aber NTLM verwenden.
     Exchange Server 2003 unterstützt diese Konfiguration nicht. Sie eignet sich nur als kurze Behelfslösung.
   deletes-network-name: >-
-    Wenn Sie den Netzwerknamen löschen, um ihn neu anzulegen, werden auch die Systemaufsicht und alle anderen
-    abhängigen Exchange-Ressourcen gelöscht. Die Ressource selbst war in Ordnung.
+    Wenn Sie den Netzwerknamen löschen, um ihn neu anzulegen, löscht die Clusterverwaltung auch die
+    Systemaufsicht und alle anderen abhängigen Exchange-Ressourcen. Die Ressource selbst war in Ordnung.
   disables-kerberos: >-
     Solange das Computerobjekt existiert, hilft es nicht, Kerberos zu deaktivieren. Ein Netzwerkname mit einem
     Objekt in Active Directory lässt sich ohne Kerberos nicht online schalten.

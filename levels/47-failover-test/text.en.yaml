@@ -92,9 +92,9 @@ causes:
       - The restored account is disabled. In Active Directory Users and Computers, enable EVS1.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
       - >-
-        If you cannot restore an object, take the name offline, disable Kerberos authentication, and bring the
-        name online. Then repeat these steps to enable Kerberos again, and bring the group online. The Cluster
-        service creates a new object.
+        If you cannot restore an object, disable Kerberos authentication while the name is offline or failed,
+        and bring the name online. Then take it offline, enable Kerberos again, and bring the group online.
+        The Cluster service creates a new object.
     takeaway: >-
       The Cluster service never changes the password of a virtual server's computer object, so cleanup scripts
       mistake the object for an unused one. Exclude these objects from every cleanup.
@@ -156,8 +156,8 @@ tempting:
     Disabling Kerberos brings the network name online, but clients must then use NTLM. Exchange Server 2003
     does not support this configuration, so it is only a temporary workaround.
   deletes-network-name: >-
-    Deleting the network name to create it again also deletes the System Attendant and every other Exchange
-    resource that depends on it. The resource was not the problem.
+    When you delete the network name to create it again, Cluster Administrator also deletes the System
+    Attendant and every other Exchange resource that depends on it. The resource was not the problem.
   disables-kerberos: >-
     Disabling Kerberos does not help while the computer object still exists. A network name that has an object
     in Active Directory cannot come online without Kerberos.

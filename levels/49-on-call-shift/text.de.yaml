@@ -409,7 +409,8 @@ tempting:
     Mit dem Service Pack auf dem anderen Knoten trennen beide Knoten Verbindungen. Ein Failover hilft dann
     nicht mehr.
   deletes-network-name: >-
-    Mit der Netzwerknamenressource löschen Sie auch die Systemaufsicht und alle anderen Exchange-Ressourcen.
+    Mit der Netzwerknamenressource löscht die Clusterverwaltung auch die Systemaufsicht und alle anderen
+    Exchange-Ressourcen.
   moves-without-restart: >-
     Auch der Speicher des passiven Knotens ist fragmentiert. Verschieben Sie EVS1 vor dessen Neustart, wird
     eine Speichergruppe nicht bereitgestellt.

@@ -362,7 +362,8 @@ tempting:
     Installing the service pack on the other node makes both nodes drop connections, so a failover no longer
     helps.
   deletes-network-name: >-
-    Deleting the Network Name resource also deletes the System Attendant and all other Exchange resources.
+    When you delete the Network Name resource, Cluster Administrator also deletes the System Attendant and all
+    other Exchange resources.
   moves-without-restart: >-
     The passive node's memory is also fragmented. If you move EVS1 before you restart that node, a storage
     group does not mount.

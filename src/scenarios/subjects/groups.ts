@@ -191,8 +191,8 @@ export const groupSteps = {
     validate: refersTo('resource'),
   }),
   /**
-   * Changes the properties of a `resource`, `group` or `network`, with the same keys as `given`. `requireDns`
-   * can change only while the resource is offline.
+   * Changes the properties of a `resource`, `group` or `network`, with the same keys as `given`. On an online
+   * resource, `requireDns` applies at the next start, and a change to `requireKerberos` is rejected.
    */
   set: defineStep(setSchema, setCommands, {
     validate(step, validator) {
