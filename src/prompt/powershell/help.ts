@@ -1,10 +1,9 @@
 import type { PromptOutputItem, PromptTranslator } from '../prompt-types.ts';
 import { blankLine, messageLine, preformatted, rawLine } from '../responses.ts';
 import type { PowerShellMessages } from '../text-keys.ts';
-import { isAssignable } from './assignments.ts';
 import { listParameters } from './binding.ts';
 import type { CmdletSpec, ParameterSpec } from './cmdlet-spec.ts';
-import { listPropertyNames } from './objects.ts';
+import { listPropertyNames, listWritableNames } from './objects.ts';
 import { programNames } from './program-names.ts';
 
 type Output = readonly PromptOutputItem[];
@@ -41,7 +40,7 @@ export function describeCmdlet(cmdlet: CmdletSpec, reader: PromptTranslator, onl
     ...formatSection('parameters', parameters.flatMap(describeParameter)),
     ...formatSection('inputs', [inputs === 'any' ? 'PSObject' : inputs.join(', ')]),
     ...formatSection('properties', [properties.join(', ')]),
-    ...formatSection('assignable', [properties.filter(isAssignable).join(', ')]),
+    ...formatSection('assignable', output === undefined ? [] : [listWritableNames(output).join(', ')]),
   ];
   return [
     ...formatSection('name', [[name, ...aliases].join(', ')]),

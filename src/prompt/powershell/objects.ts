@@ -11,13 +11,27 @@ import {
   isQuarantined,
   isWaitingForQuorum,
   listClusterNodes,
+  listGroupResources,
+  listRegisteredResourceTypes,
   networkState,
   nodeState,
+  type RegisteredResourceType,
   resourceState,
+  resourceTypeSpecs,
   rows,
 } from '#domain/selectors';
 import { listNetInterfaces } from '../cluster/listings.ts';
-import { toAssignment } from './assignments.ts';
+import {
+  clusterPropertySet,
+  groupPropertySet,
+  interfacePropertySet,
+  networkPropertySet,
+  nodePropertySet,
+  resourcePropertySet,
+  resourceTypePropertySet,
+} from './cluster-properties.ts';
+import { createError, createFatalError } from './messages.ts';
+import { bindProperties, isWritable, type Properties, type PropertySet } from './property-sets.ts';
 import {
   ClusterGroupState,
   ClusterNetworkInterfaceState,
@@ -30,7 +44,7 @@ import {
   GroupType,
 } from './values/enumerations.ts';
 import { compare } from './values/operators.ts';
-import { createObject, PsObject, type Value } from './values/values.ts';
+import { createObject, type PsEnum, PsObject, type Value } from './values/values.ts';
 
 export type ClusterObjectType =
   | 'Cluster'
@@ -38,6 +52,7 @@ export type ClusterObjectType =
   | 'ClusterQuorumSettings'
   | 'ClusterGroup'
   | 'ClusterResource'
+  | 'ClusterResourceType'
   | 'ClusterNetwork'
   | 'ClusterNetworkInterface';
 
@@ -45,34 +60,55 @@ type Getters<Row> = Readonly<Record<string, (row: Row, world: World) => Value>>;
 
 interface TypeDefinition {
   readonly propertyNames: readonly string[];
+  readonly writableNames: readonly string[];
   /** Lists the objects, or only the one with the given name. */
   readonly list: (world: World, type: ClusterObjectType, name?: string) => readonly PsObject[];
+  readonly findParameters: (world: World, name: string) => Properties | undefined;
 }
 
-function defineType<Row extends { readonly name: string }>(
+/** A getter replaces the property of the same name in `set`, such as a DWORD that PowerShell shows as a Boolean. */
+function defineType<Row extends { readonly name: string; readonly id?: string }, Patch>(
   listRows: (world: World) => readonly Row[],
+  set: PropertySet<Row, Patch>,
   columns: Getters<Row>,
   others: Getters<Row>,
 ): TypeDefinition {
   const getters = Object.entries({ ...columns, ...others });
-  const read = (world: World, row: Row) =>
-    Object.fromEntries(getters.map(([name, get]) => [name, get(row, world)]));
-  const toObject = (world: World, type: ClusterObjectType, row: Row) =>
-    createObject(type, read(world, row), {
+  const read = (world: World, row: Row) => {
+    const own = Object.fromEntries(getters.map(([name, get]) => [name, get(row, world)]));
+    const common = bindProperties(world, set, row, 'common').list.map(({ name, value }) => [name, value]);
+    return { ...own, ...Object.fromEntries(common.filter(([name]) => !Object.hasOwn(own, String(name)))) };
+  };
+  function toObject(world: World, type: ClusterObjectType, row: Row): PsObject {
+    // An object stays valid when it is renamed. There is only one cluster, which has no ID.
+    const findRow = (later: World) =>
+      listRows(later).find((one) => type === 'Cluster' || (one.id ?? one.name) === (row.id ?? row.name));
+    return createObject(type, read(world, row), {
       text: row.name,
       view: Object.keys(columns),
       reread(later) {
-        const current = listRows(later).find(({ name }) => name === row.name);
+        const current = findRow(later);
         return current && read(later, current);
       },
-      toCommand: (property, value) => toAssignment(row.name, property, value),
+      toCommands(later, property, value) {
+        const current = findRow(later);
+        if (current === undefined) throw createError('notFound', { name: row.name, cmdlet: `Get-${type}` });
+        if (!set.common.some(({ name }) => name === property)) throw createFatalError('readOnly');
+        return bindProperties(later, set, current, 'common').toCommands([[property, value]]);
+      },
     });
+  }
   return {
-    propertyNames: getters.map(([name]) => name),
+    propertyNames: [...new Set([...getters.map(([name]) => name), ...set.common.map(({ name }) => name)])],
+    writableNames: set.common.filter(isWritable).map(({ name }) => name),
     list: (world, type, name) =>
       listRows(world).flatMap((row) =>
         name === undefined || row.name === name ? toObject(world, type, row) : [],
       ),
+    findParameters(world, name) {
+      const row = listRows(world).find((one) => one.name === name);
+      return row && bindProperties(world, set, row, 'private');
+    },
   };
 }
 
@@ -106,15 +142,35 @@ const resourceStates = {
 const listInterfaces = (world: World) =>
   listNetInterfaces(world).map(({ node, network }) => {
     const nic = findNicOnNetwork(world, node.id, network);
-    return { name: `${node.name} - ${nic?.name}`, node, network, nic };
+    return { id: `${node.id} ${network.id}`, name: `${node.name} - ${nic?.name}`, node, network, nic };
   });
 
-/** The default priority of each group type [GK]. */
-const priorities = { Cluster: 13_000, AvailableStorage: 1_000, FileServer: 2_000 };
+/** The default priority of the built-in groups, and of all others [GK]. */
+const priorities: Readonly<Record<string, number>> = { Cluster: 13_000, AvailableStorage: 1_000 };
+const MEDIUM_PRIORITY = 2_000;
 
-function getGroupType({ id }: Group, world: World): keyof typeof priorities {
+/** The simulator does not store a group's type, so a role has that of its application resource. */
+function getGroupType(group: Group, world: World): PsEnum {
   const { coreGroup, storageGroup } = getDynamicQuorum(world);
-  return id === coreGroup ? 'Cluster' : id === storageGroup ? 'AvailableStorage' : 'FileServer';
+  if (group.id === coreGroup) return GroupType.Cluster;
+  if (group.id === storageGroup) return GroupType.AvailableStorage;
+  const types = listGroupResources(world, group).map(({ resourceType }) => resourceType.replaceAll(' ', ''));
+  return Object.values(GroupType).find(({ name }) => types.includes(name)) ?? GroupType.Unknown;
+}
+
+/** The types of Windows Server 2003 that Windows Server 2022 no longer has [GK]. */
+const RETIRED_TYPES = ['File Share', 'Print Spooler', 'Local Quorum', 'Majority Node Set'];
+
+/** The engine registers the types that an administrator can create, but not those that only a role or witness uses. */
+export function listResourceTypes(world: World): readonly RegisteredResourceType[] {
+  const registered = listRegisteredResourceTypes(world);
+  const [model] = registered;
+  const automatic = Object.entries(resourceTypeSpecs).flatMap(([name, { library }]) =>
+    model === undefined || library.product !== 'windows' || registered.some((one) => one.name === name)
+      ? []
+      : { ...model, name, dll: library.file, description: '', looksAliveMs: 5_000, isAliveMs: 60_000 },
+  );
+  return [...registered.filter(({ name }) => !RETIRED_TYPES.includes(name)), ...automatic];
 }
 
 const listClusters = ({ cluster }: World) => (cluster === null ? [] : [cluster]);
@@ -127,6 +183,7 @@ const getReportedState = ({ id }: ComputerNode, world: World): Value =>
 const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
   Cluster: defineType(
     listClusters,
+    clusterPropertySet,
     { Name: getName },
     {
       Domain: (_, world) => world.directory.domain,
@@ -134,19 +191,16 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
       WitnessDynamicWeight: (_, world) => Number(getDynamicQuorum(world).votes.hasWitness),
       FixQuorum: (_, world) => Number(getDynamicQuorum(world).isForced),
       SameSubnetDelay: () => 1_000, // WS-46
-      SameSubnetThreshold: (_, world) => getDynamicQuorum(world).settings.sameSubnetThreshold,
-      QuarantineThreshold: (_, world) => getDynamicQuorum(world).settings.quarantineThreshold,
-      QuarantineDuration: (_, world) => getDynamicQuorum(world).settings.quarantineDurationSeconds,
     },
   ),
-  ClusterNode: defineType<ComputerNode>(
+  ClusterNode: defineType(
     listClusterNodes,
+    nodePropertySet,
     { Name: getName, State: getReportedState, Type: () => 'Node' },
     {
       Id: ({ nodeNumber }) => String(nodeNumber),
       NodeName: getName,
       Cluster: getCluster,
-      NodeWeight: ({ id }, world) => Number(!getDynamicQuorum(world).zeroWeightNodes.includes(id)),
       DynamicWeight: ({ id }, world) => Number(getDynamicQuorum(world).votes.nodes.includes(id)),
       DrainStatus: ({ id }, world) => ClusterNodeDrainStatus[getDrainStatus(world, id)],
       StatusInformation: ({ id }, world) =>
@@ -155,14 +209,16 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
   ),
   ClusterQuorumSettings: defineType(
     listClusters,
+    { toRef: clusterPropertySet.toRef, common: [] },
     {
       Cluster: getCluster,
       QuorumResource: (_, world) => refer(world, 'ClusterResource', findWitnessResource(world)),
     },
     { QuorumType: () => 'Majority' },
   ),
-  ClusterGroup: defineType<Group>(
-    (world) => rows(world, 'group'),
+  ClusterGroup: defineType(
+    (world): readonly Group[] => rows(world, 'group'),
+    groupPropertySet,
     {
       Name: getName,
       OwnerNode: getOwner,
@@ -170,35 +226,46 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
     },
     {
       Cluster: getCluster,
-      GroupType: (group, world) => GroupType[getGroupType(group, world)],
-      Priority: (group, world) => priorities[getGroupType(group, world)],
+      GroupType: getGroupType,
+      Priority: (group, world) => priorities[getGroupType(group, world).name] ?? MEDIUM_PRIORITY,
       IsCoreGroup: (group, world) => isBuiltInGroup(world, group),
-      FailoverThreshold: (group) => group.failoverThreshold,
-      FailoverPeriod: (group) => group.failoverPeriodHours,
     },
   ),
-  ClusterResource: defineType<Resource>(
-    (world) => rows(world, 'resource'),
+  ClusterResource: defineType(
+    (world): readonly Resource[] => rows(world, 'resource'),
+    resourcePropertySet,
     {
       Name: getName,
       State: ({ id }, world) => resourceStates[resourceState(world, id)],
       OwnerGroup: ({ group }, world) => refer(world, 'ClusterGroup', world.entities.group[group]),
-      ResourceType: ({ resourceType: text }) =>
-        createObject('ClusterResourceType', { Name: text }, { text, view: 'text' }),
+      ResourceType: ({ resourceType: name }, world) => refer(world, 'ClusterResourceType', { name }),
     },
-    { OwnerNode: ({ group }, world) => getOwner(world.entities.group[group], world), Cluster: getCluster },
+    {
+      OwnerNode: ({ group }, world) => getOwner(world.entities.group[group], world),
+      Cluster: getCluster,
+      SeparateMonitor: ({ separateMonitor }) => separateMonitor,
+      MaintenanceMode: ({ maintenance }) => maintenance === true,
+    },
   ),
-  ClusterNetwork: defineType<ClusterNetwork>(
-    (world) => rows(world, 'network'),
+  ClusterResourceType: defineType(
+    listResourceTypes,
+    resourceTypePropertySet,
+    { Name: getName, DisplayName: getName },
+    { Cluster: getCluster },
+  ),
+  ClusterNetwork: defineType(
+    (world): readonly ClusterNetwork[] => rows(world, 'network'),
+    networkPropertySet,
     {
       Name: getName,
       State: ({ id }, world) => ClusterNetworkState[networkState(world, id)],
       Role: ({ role }) => networkRoles[role],
     },
-    { Address: ({ subnet }) => subnet, AddressMask: ({ mask }) => mask, Cluster: getCluster },
+    { Cluster: getCluster },
   ),
   ClusterNetworkInterface: defineType(
     listInterfaces,
+    interfacePropertySet,
     {
       Name: getName,
       Node: ({ node }, world) => refer(world, 'ClusterNode', node),
@@ -216,3 +283,10 @@ export const listObjects = (world: World, type: ClusterObjectType): readonly PsO
 
 export const listPropertyNames = (type: ClusterObjectType): readonly string[] =>
   definitions[type].propertyNames;
+
+export const listWritableNames = (type: ClusterObjectType): readonly string[] =>
+  definitions[type].writableNames;
+
+/** Returns the private properties of a cluster object, which PowerShell calls its parameters. */
+export const findParameters = (world: World, type: ClusterObjectType, name: string): Properties | undefined =>
+  definitions[type].findParameters(world, name);

@@ -63,6 +63,12 @@ export function createJobOperation(before: World, command: JobCommand, node: str
   };
 }
 
+/** Runs each operation only after the one before it has succeeded. */
+export const runInOrder = ([first, ...rest]: readonly Operation[]): Change => ({
+  operations: first === undefined ? [] : [first],
+  ...(rest.length > 0 && { next: () => runInOrder(rest) }),
+});
+
 const findOperationFailure = (world: World, { isDone, findFailure }: Operation): ScriptError | null =>
   isDone?.(world) === false ? createError('stillRunning', {}, 1460) : (findFailure?.(world) ?? null);
 

@@ -52,7 +52,6 @@ export function explainUnknownCommand(typed: string): ScriptError {
   const create = (key: Parameters<typeof createFatalError>[0]) =>
     createFatalError(key, { alternative: alternative ?? 'Get-Help' }, EXIT_COMMAND_NOT_FOUND);
   if (/^(add|get|install)-windowsfeature$/.test(name)) return create('preinstalled');
-  if (/^remove-cluster(group|resource)$/.test(name)) return create('omittedCorrection');
   if (findProgramEntry(name) !== undefined) return create('notAvailable');
   return create(alternative === undefined ? 'unknownCommand' : 'notSimulated');
 }

@@ -10,7 +10,14 @@ import { hasWildcard } from '../files/paths.ts';
 import { canReachServer } from '../network/hosts.ts';
 import { findServer, listServerNames } from '../programs/remote-server.ts';
 import type { ProgramContext } from '../prompt-types.ts';
-import type { Change, CmdletCall, Operation, ParameterSpec, PipelineData } from './cmdlet-spec.ts';
+import type {
+  Change,
+  CmdletCall,
+  Operation,
+  ParameterName,
+  ParameterSpec,
+  PipelineData,
+} from './cmdlet-spec.ts';
 import { attempt, createError, type ScriptError, toRejectionError } from './messages.ts';
 import { type ClusterObjectType, listObjects } from './objects.ts';
 import { toText } from './values/convert.ts';
@@ -22,6 +29,7 @@ const notFoundCodes = {
   ClusterNode: 5042,
   ClusterGroup: 5013,
   ClusterResource: 5007,
+  ClusterResourceType: 5078,
   ClusterNetwork: 5045,
   ClusterNetworkInterface: 5047,
 };
@@ -130,6 +138,7 @@ export function getByName(
 const ownerProperties: Readonly<Record<string, readonly string[]>> = {
   ClusterNode: ['OwnerNode', 'Node'],
   ClusterGroup: ['OwnerGroup'],
+  ClusterResourceType: ['ResourceType'],
   ClusterNetwork: ['Network'],
 };
 
@@ -155,11 +164,16 @@ export const createOutput = (type: ClusterObjectType, names?: readonly string[])
 });
 
 /** Lists the objects that are named or piped. A node cmdlet defaults to the local node. */
-export function listTargets(call: CmdletCall, type: NamedType): readonly string[] {
+export function listTargets(
+  call: CmdletCall,
+  type: NamedType,
+  parameter: ParameterName = 'Name',
+): readonly string[] {
   const piped = call.input?.filter((value) => getTypeName(value) === type).map((value) => toText(value));
   const typed =
-    call.args.Name ?? (piped?.length ? piped : type === 'ClusterNode' && !piped ? [call.at.node] : null);
-  if (typed === null) throw createError('missingValue', { name: 'Name' });
+    call.args[parameter] ??
+    (piped?.length ? piped : type === 'ClusterNode' && !piped ? [call.at.node] : null);
+  if (typed === null) throw createError('missingValue', { name: parameter });
   const candidates = listObjects(call.world, type).filter(
     (object) => !piped?.length || piped.includes(toText(object)),
   );
@@ -170,8 +184,9 @@ export function changeEach(
   call: CmdletCall,
   type: NamedType,
   toOperation: (name: string) => Operation,
+  parameter?: ParameterName,
 ): Change {
-  const names = listTargets(call, type);
+  const names = listTargets(call, type, parameter);
   return {
     operations: names.map((name) => attempt(() => toOperation(name))),
     getOutput: createOutput(type, names),

@@ -12,7 +12,7 @@ import { renderOutput } from '../../render.ts';
 import { messageLine } from '../../responses.ts';
 import { requireOneOf } from '../binding.ts';
 import type { Change, CmdletCall, CmdletSpec, Operation } from '../cmdlet-spec.ts';
-import { createError, type ScriptError } from '../messages.ts';
+import { attempt, createError, type ScriptError } from '../messages.ts';
 import { createJobOperation, findResourceFailure } from '../operations.ts';
 import {
   canReach,
@@ -24,6 +24,7 @@ import {
   listTargets,
   suggestNames,
 } from '../targets.ts';
+import { toText } from '../values/convert.ts';
 import { areGroupsSettled } from './role-cmdlets.ts';
 
 const nameParameter = createNameParameter('ClusterNode');
@@ -133,6 +134,15 @@ function removeNodes(call: CmdletCall): Change {
   };
 }
 
+/** The cleanup runs on the server itself, which need not be a member of the cluster. */
+function clearNodes(call: CmdletCall): Change {
+  const names = call.args.Name ?? call.input?.map((node) => toText(node)) ?? [call.at.node];
+  const clear = (name: string): Operation => ({
+    command: { type: 'cleanUpNode', node: connectToComputer(call, name).name },
+  });
+  return { operations: names.map((name) => attempt(() => clear(name))) };
+}
+
 export const nodeCmdlets: readonly CmdletSpec[] = [
   {
     name: 'Get-ClusterNode',
@@ -232,5 +242,19 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
     confirmation: 'always',
     examples: ['Remove-ClusterNode NODE3 -Force'],
     change: removeNodes,
+  },
+  {
+    name: 'Clear-ClusterNode',
+    parameters: [
+      { ...nameParameter, suggest: listServerNames },
+      { name: 'Force', type: 'switch' },
+      clusterParameter,
+    ],
+    omittedParameters: ['Wait', 'CleanupDisks'],
+    inputs: ['ClusterNode'],
+    worksWithoutCluster: true,
+    confirmation: 'always',
+    examples: ['Clear-ClusterNode NODE3 -Force'],
+    change: clearNodes,
   },
 ];

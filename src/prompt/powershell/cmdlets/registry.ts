@@ -6,15 +6,19 @@ import { isLike } from '../values/patterns.ts';
 import { createObject } from '../values/values.ts';
 import { clusterCmdlets } from './cluster-cmdlets.ts';
 import { computerCmdlets } from './computer-cmdlets.ts';
+import { dependencyCmdlets } from './dependency-cmdlets.ts';
 import { fileCmdlets } from './file-cmdlets.ts';
 import { filterCmdlets } from './filter-cmdlets.ts';
 import { formatCmdlets } from './format-cmdlets.ts';
+import { genericRoleCmdlets } from './generic-role-cmdlets.ts';
 import { hostCmdlets } from './host-cmdlets.ts';
 import { logCmdlets } from './log-cmdlets.ts';
 import { networkCmdlets } from './network-cmdlets.ts';
 import { nodeCmdlets } from './node-cmdlets.ts';
 import { ownershipCmdlets } from './ownership-cmdlets.ts';
+import { parameterCmdlets } from './parameter-cmdlets.ts';
 import { quorumCmdlets } from './quorum-cmdlets.ts';
+import { resourceCmdlets } from './resource-cmdlets.ts';
 import { roleCmdlets } from './role-cmdlets.ts';
 import { serviceCmdlets } from './service-cmdlets.ts';
 import { storageCmdlets } from './storage-cmdlets.ts';
@@ -35,6 +39,10 @@ export const cmdlets: readonly CmdletSpec[] = [
   ...nodeCmdlets,
   ...quorumCmdlets,
   ...roleCmdlets,
+  ...genericRoleCmdlets,
+  ...resourceCmdlets,
+  ...dependencyCmdlets,
+  ...parameterCmdlets,
   ...ownershipCmdlets,
   ...storageCmdlets,
   ...networkCmdlets,

@@ -1,16 +1,19 @@
-import type { World } from '#domain';
+import { type Resource, validateCommand, type World } from '#domain';
 import {
   findGroupByName,
-  findResourceByName,
+  findNodeByName,
+  getDynamicQuorum,
   groupState,
   isGroupBusy,
   isGroupStopping,
+  isRunningAsClusterMember,
+  listGroupResources,
   resourceState,
   rows,
 } from '#domain/selectors';
 import type { Arguments, Change, CmdletCall, CmdletSpec, Operation } from '../cmdlet-spec.ts';
 import { createError } from '../messages.ts';
-import { findResourceFailure } from '../operations.ts';
+import { findResourceFailure, runInOrder } from '../operations.ts';
 import {
   changeEach,
   clusterParameter,
@@ -18,14 +21,13 @@ import {
   createNameParameter,
   createOutput,
   createReader,
+  listTargets,
   suggestNames,
 } from '../targets.ts';
 
 const groupName = createNameParameter('ClusterGroup');
-const resourceName = createNameParameter('ClusterResource');
 
 const oneGroup = { ...groupName, type: 'string', legacy: 'list' } as const;
-const oneResource = { ...resourceName, type: 'string', legacy: 'list' } as const;
 
 export const listDiskNames = (world: World): readonly string[] =>
   rows(world, 'resource').flatMap(({ name, resourceType }) => (resourceType === 'Physical Disk' ? name : []));
@@ -43,7 +45,7 @@ function listResourceStates(world: World, name: string): readonly string[] {
   );
 }
 
-function isGroupSettled(world: World, name: string): boolean {
+export function isGroupSettled(world: World, name: string): boolean {
   const group = findGroupByName(world, name);
   return (
     group === undefined ||
@@ -57,7 +59,7 @@ function isGroupSettled(world: World, name: string): boolean {
 export const areGroupsSettled = (world: World): boolean =>
   rows(world, 'group').every(({ name }) => isGroupSettled(world, name));
 
-const awaitGroupOnline = (call: CmdletCall, name: string): Omit<Operation, 'command'> => ({
+export const awaitGroupOnline = (call: CmdletCall, name: string): Omit<Operation, 'command'> => ({
   isDone: (world) => isGroupSettled(world, name),
   findFailure: (world) =>
     listResourceStates(world, name).every((state) => state === 'Online')
@@ -95,22 +97,62 @@ function moveGroup(call: CmdletCall, group: string): Operation {
   };
 }
 
-function startResource(call: CmdletCall, name: string): Operation {
-  const resource = findResourceByName(call.world, name);
-  if (resource === undefined || resourceState(call.world, resource.id) === 'Online') return { command: null };
-  const group = call.world.entities.group[resource.group]?.name ?? '';
-  const isOnline = (world: World) => resourceState(world, resource.id) === 'Online';
+/** The node that receives a request is the one in `-Cluster`, the local one, or else the owner of the cluster's name. */
+function findReceivingNode(call: CmdletCall): string | undefined {
+  const { world, args, at } = call;
+  const node = findNodeByName(world, args.Cluster?.[0]?.split('.')[0] ?? at.node);
+  const coreGroup = world.entities.group[getDynamicQuorum(world).coreGroup];
+  return (
+    node && isRunningAsClusterMember(world, node.id)
+      ? node
+      : coreGroup && world.entities.node[coreGroup.owner]
+  )?.name;
+}
+
+function addGroups(call: CmdletCall): Change {
+  const { Name = [] } = call.args;
+  const owner = findReceivingNode(call);
   return {
-    command:
-      resourceState(call.world, resource.id) === 'Online Pending'
-        ? null
-        : { type: 'onlineResource', resource: name },
-    isDone: (world) => isOnline(world) || isGroupSettled(world, group),
-    findFailure: (world) =>
-      isOnline(world)
-        ? null
-        : (findResourceFailure(call, world, group, name) ?? createError('notOnline', { name })),
+    operations: Name.map((group) => ({
+      command: {
+        type: 'createGroup',
+        group,
+        description: '',
+        preferredOwners: [],
+        ...(owner !== undefined && { owner }),
+      },
+    })),
+    getOutput: createOutput('ClusterGroup', Name),
   };
+}
+
+/** Orders resources so that each comes before those on which it depends. */
+function sortDependentsFirst(resources: readonly Resource[]): readonly Resource[] {
+  const isProvider = ({ id }: Resource) => resources.some(({ dependsOn }) => dependsOn.includes(id));
+  const providers = resources.filter(isProvider);
+  return providers.length === 0
+    ? resources
+    : [...resources.filter((one) => !isProvider(one)), ...sortDependentsFirst(providers)];
+}
+
+/** With `-RemoveResources`, the group goes offline, and its disks return to Available Storage. */
+function planRemoval(call: CmdletCall, group: string): readonly Operation[] {
+  const { world, args } = call;
+  const command = { type: 'deleteGroup', group } as const;
+  const result = validateCommand(world, command);
+  const row = findGroupByName(world, group);
+  if (!args.RemoveResources || row === undefined || result.ok || result.reason !== 'group.notEmpty')
+    return [{ command }];
+  const storage = world.entities.group[getDynamicQuorum(world).storageGroup]?.name ?? '';
+  const removals = sortDependentsFirst(listGroupResources(world, row)).map(
+    ({ name: resource, resourceType }): Operation => ({
+      command:
+        resourceType === 'Physical Disk'
+          ? { type: 'changeResourceGroup', resource, group: storage }
+          : { type: 'deleteResource', resource, withDependents: false },
+    }),
+  );
+  return [stopGroup(call, group), ...removals, { command }];
 }
 
 function addFileServer(call: CmdletCall): Change {
@@ -176,22 +218,29 @@ export const roleCmdlets: readonly CmdletSpec[] = [
     change: (call) => changeEach(call, 'ClusterGroup', (name) => stopGroup(call, name)),
   },
   {
-    name: 'Get-ClusterResource',
-    parameters: [resourceName, clusterParameter],
-    omittedParameters: ['VMId'],
-    inputs: ['Cluster', 'ClusterNode', 'ClusterGroup'],
-    output: 'ClusterResource',
-    examples: ['Get-ClusterResource *Witness', 'Get-ClusterGroup FS1 | Get-ClusterResource'],
-    read: createReader('ClusterResource'),
+    name: 'Add-ClusterGroup',
+    parameters: [{ name: 'Name', type: 'list', isPositional: true, isRequired: true }, clusterParameter],
+    omittedParameters: ['GroupType'],
+    omittedPosition: 'GroupType',
+    inputs: ['Cluster'],
+    output: 'ClusterGroup',
+    examples: ['Add-ClusterGroup App1'],
+    change: addGroups,
   },
   {
-    name: 'Start-ClusterResource',
-    parameters: [oneResource, clusterParameter],
-    omittedParameters: ['IgnoreLocked', 'ChooseBestNode', 'Wait'],
-    inputs: ['ClusterResource'],
-    output: 'ClusterResource',
-    examples: ['Start-ClusterResource "File Share Witness"'],
-    change: (call) => changeEach(call, 'ClusterResource', (name) => startResource(call, name)),
+    name: 'Remove-ClusterGroup',
+    parameters: [
+      groupName,
+      { name: 'RemoveResources', type: 'switch' },
+      { name: 'Force', type: 'switch' },
+      clusterParameter,
+    ],
+    omittedParameters: ['VMId'],
+    inputs: ['ClusterGroup'],
+    confirmation: 'always',
+    examples: ['Remove-ClusterGroup FS1 -RemoveResources -Force'],
+    change: (call) =>
+      runInOrder(listTargets(call, 'ClusterGroup').flatMap((name) => planRemoval(call, name))),
   },
   {
     name: 'Add-ClusterFileServerRole',

@@ -8,7 +8,7 @@ import { attempt, createError, ScriptError } from '../messages.ts';
 import { toChangeResponse } from '../operations.ts';
 import { checkClusterAccess } from '../targets.ts';
 import { toText } from '../values/convert.ts';
-import { getTypeName, toList, type Value } from '../values/values.ts';
+import { getTypeName, isKind, toList, type Value } from '../values/values.ts';
 import {
   type Argument,
   type Context,
@@ -37,6 +37,8 @@ function* writeData(call: CmdletCall, data: PipelineData | ScriptError): Task {
 function* shouldProcess({ context, args, values, input, at }: CmdletCall, cmdlet: CmdletSpec): Task<boolean> {
   const { runtime } = context;
   const targets = args.Name ??
+    args.Resource ??
+    args.ResourceName ??
     args.ComputerName ??
     args.Path ??
     input?.map((one) => toText(one, true)) ?? [at.node];
@@ -104,6 +106,10 @@ export function createCmdletStage(
       process: () => [],
       end: () => context.out({ kind: 'text', output: describeCmdlet(cmdlet, reader) }),
     };
+  // An object can have been renamed since it was stored.
+  const refresh = (value: Value) =>
+    isKind(value, 'object') ? value.refresh(context.runtime.context.world) : value;
+  for (const { value = null } of given) if (cmdlet.inputs !== 'any') toList(value).forEach(refresh);
   const { args, values } = bindArguments(cmdlet, given);
   const [errorAction, warningAction = getPreference(context, 'Warning')] = [
     args.ErrorAction,
@@ -134,7 +140,8 @@ export function createCmdletStage(
   }
   const addInput = createCollector(context, piped);
   return {
-    process: (value) => (hasInput && (value !== null || cmdlet.inputs !== 'any') ? addInput(value) : []),
+    process: (value) =>
+      hasInput && (value !== null || cmdlet.inputs !== 'any') ? addInput(refresh(value)) : [],
     *end() {
       try {
         yield* runCmdlet(cmdlet, createCall);

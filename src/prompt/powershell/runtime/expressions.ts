@@ -12,7 +12,7 @@ import {
   readMember,
   toKey,
 } from '../values/members.ts';
-import { applyOperator, applyUnaryOperator } from '../values/operators.ts';
+import { applyOperator, applyUnaryOperator, toMemberNumber } from '../values/operators.ts';
 import { callStaticMethod, readStaticProperty } from '../values/static-members.ts';
 import {
   CUSTOM_OBJECT,
@@ -218,12 +218,17 @@ function* assignProperty(context: Context, target: Value, key: Value, value: Val
   if (findProperty(context.runtime.context.world, target, name) === undefined)
     throw createError('noProperty', { name });
   if (isKind(target, 'object') && target.type === CUSTOM_OBJECT) return target.set(name, value);
-  if (!isKind(target, 'object') || target.traits.toCommand === undefined) throw createFatalError('readOnly');
-  const operations = [{ command: target.traits.toCommand(target.findKey(name) ?? name, value) }];
+  if (!isKind(target, 'object') || target.traits.toCommands === undefined) throw createFatalError('readOnly');
   const program = toProgramContext(context);
+  const current = target.get(name);
+  const converted = isKind(current, 'enum') ? toMemberNumber(current, value) : value;
+  if (Number.isNaN(converted)) throw createError('invalidProperty', { name, text: toText(value) }, 87);
+  const commands = target.traits.toCommands(program.world, target.findKey(name) ?? name, converted);
+  const operations = commands.map((command) => ({ command }));
   const { response, listErrors } = toChangeResponse(program, { operations }, true);
   const { output } = yield* context.runtime.perform(createPlan(program, response));
   context.runtime.print(...output);
+  target.refresh(context.runtime.context.world);
   for (const error of listErrors()) throw Object.assign(error, { source: name });
 }
 

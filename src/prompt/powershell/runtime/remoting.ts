@@ -22,6 +22,6 @@ export function copyValue(runtime: Runtime, value: Value, depth = 0): Value {
   value.refresh(runtime.context.world);
   const isCustom = value.type === CUSTOM_OBJECT;
   const entries = value.list().map(([key, item]) => [key, copy(isCustom ? item : flatten(item))] as const);
-  const { reread, toCommand, ...traits } = value.traits;
+  const { reread, toCommands, ...traits } = value.traits;
   return new PsObject(value.type, entries, traits);
 }

@@ -50,7 +50,15 @@ export const ClusterGroupState = defineEnumeration('ClusterGroupState', {
   Pending: 4,
 });
 
-export const GroupType = defineEnumeration('GroupType', { Cluster: 1, AvailableStorage: 2, FileServer: 100 });
+export const GroupType = defineEnumeration('GroupType', {
+  Cluster: 1,
+  AvailableStorage: 2,
+  FileServer: 100,
+  GenericApplication: 107,
+  GenericService: 108,
+  GenericScript: 109,
+  Unknown: 9999,
+});
 
 export const ClusterResourceState = defineEnumeration('ClusterResourceState', {
   Online: 2,
@@ -78,6 +86,15 @@ export const ClusterNetworkInterfaceState = defineEnumeration('ClusterNetworkInt
   Failed: 1,
   Unreachable: 2,
   Up: 3,
+});
+
+export const ClusterParameterType = defineEnumeration('ClusterParameterType', {
+  ByteArray: 1,
+  UInt32: 2,
+  String: 3,
+  ExpandString: 4,
+  StringCollection: 5,
+  UInt64: 6,
 });
 
 export const ServiceControllerStatus = defineEnumeration('ServiceControllerStatus', {

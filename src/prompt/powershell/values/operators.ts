@@ -32,7 +32,7 @@ function compareTexts(left: string, right: string, isCaseSensitive: boolean): nu
 }
 
 /** Converts a name or number to a number of the enumeration. Returns NaN if that is impossible. */
-const toMemberNumber = (enumeration: PsEnum, value: Value): number =>
+export const toMemberNumber = (enumeration: PsEnum, value: Value): number =>
   tryNumber(value) ?? findMemberNumber(enumeration, toText(value)) ?? Number.NaN;
 
 /** Converts the right value to the type of the left one and compares them. Returns NaN if that is impossible. */

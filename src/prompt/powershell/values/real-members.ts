@@ -80,15 +80,16 @@ const membersByType: Readonly<Record<string, string>> = {
   ClusterNode: `${clusterObject} BuildNumber CSDVersion DetectedCloudPlatform DrainTarget FaultDomain MajorVersion
     Manufacturer MinorVersion Model NeedsPreventQuorum NodeHighestVersion NodeInstanceID NodeLowestVersion
     SerialNumber UniqueID`,
-  ClusterGroup: `${clusterObject} AntiAffinityClassNames ColdStartSetting DefaultOwner FaultDomain LockedFromMoving
-    PersistentState PlacementOptions PreferredSite ResiliencyPeriod StatusInformation UpdateDomain
-    AutoFailbackType FailbackWindowStart FailbackWindowEnd`,
+  ClusterGroup: `${clusterObject} ColdStartSetting DefaultOwner FaultDomain LockedFromMoving
+    PlacementOptions PreferredSite ResiliencyPeriod StatusInformation UpdateDomain`,
   ClusterResource: `${clusterObject} Characteristics DeadlockTimeout EmbeddedFailureAction IsCoreResource
-    Is\\w+ClassResource LastOperationStatusCode MaintenanceMode MonitorProcessId PersistentState ResourceSpecific\\w+
-    Restart(?:Action|Delay|Period|Threshold) StatusInformation \\w+PollInterval PendingTimeout RetryPeriodOnFailure
-    SeparateMonitor`,
-  ClusterResourceType: `${clusterObject} AdminExtensions Characteristics DeadlockTimeout DisplayName DllName Dump\\w+
-    EnabledEventLogs MaximumMonitors PendingTimeout \\w+PollInterval Wpr\\w+`,
+    Is\\w+ClassResource LastOperationStatusCode MonitorProcessId ResourceSpecific\\w+ RestartDelay
+    StatusInformation`,
+  ClusterResourceType: `${clusterObject} AdminExtensions Characteristics DeadlockTimeout Dump\\w+
+    EnabledEventLogs MaximumMonitors PendingTimeout Wpr\\w+`,
+  ClusterResourceDependency: '',
+  ClusterRegistryCheckpoint: '',
+  ClusterParameter: '',
   ClusterNetwork: `${clusterObject} AutoMetric Ipv[46](?:Addresses|PrefixLengths) Metric`,
   ClusterNetworkInterface: `${clusterObject} Adapter AdapterId DhcpEnabled Ipv[46]Addresses`,
   ClusterQuorumSettings: '',

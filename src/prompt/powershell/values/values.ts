@@ -86,8 +86,8 @@ export interface ObjectTraits {
   readonly widths?: readonly number[];
   /** Reads the properties again. A cluster object always shows the current state. */
   readonly reread?: (world: World) => Readonly<Record<string, Value>> | undefined;
-  /** Returns the engine command that assigns a property. Throws if it is read-only. */
-  readonly toCommand?: (property: string, value: Value) => Command;
+  /** Returns the engine commands that assign a property. Throws if it is read-only. */
+  readonly toCommands?: (world: World, property: string, value: Value) => readonly Command[];
 }
 
 export const CUSTOM_OBJECT = 'PSCustomObject';
@@ -95,7 +95,7 @@ export const CUSTOM_OBJECT = 'PSCustomObject';
 export class PsObject extends Dictionary<string> {
   readonly kind = 'object';
   readonly type: string;
-  readonly traits: ObjectTraits;
+  traits: ObjectTraits;
   private readIn: World | undefined;
 
   constructor(type: string, entries: Iterable<Entry<string>>, traits: ObjectTraits = {}) {
@@ -105,8 +105,9 @@ export class PsObject extends Dictionary<string> {
   }
 
   refresh(world: World): this {
-    if (this.readIn !== world)
-      for (const [name, value] of Object.entries(this.traits.reread?.(world) ?? {})) this.set(name, value);
+    const properties = this.readIn === world ? undefined : this.traits.reread?.(world);
+    for (const [name, value] of Object.entries(properties ?? {})) this.set(name, value);
+    if (typeof properties?.Name === 'string') this.traits = { ...this.traits, text: properties.Name };
     this.readIn = world;
     return this;
   }
