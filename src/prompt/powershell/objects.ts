@@ -44,7 +44,7 @@ import {
   GroupType,
 } from './values/enumerations.ts';
 import { compare } from './values/operators.ts';
-import { createObject, type PsEnum, PsObject, type Value } from './values/values.ts';
+import { createObject, type ObjectTraits, type PsEnum, type PsObject, type Value } from './values/values.ts';
 
 export type ClusterObjectType =
   | 'Cluster'
@@ -61,8 +61,9 @@ type Getters<Row> = Readonly<Record<string, (row: Row, world: World) => Value>>;
 interface TypeDefinition {
   readonly propertyNames: readonly string[];
   readonly writableNames: readonly string[];
-  /** Lists the objects, or only the one with the given name. */
-  readonly list: (world: World, type: ClusterObjectType, name?: string) => readonly PsObject[];
+  readonly list: (world: World, type: ClusterObjectType) => readonly PsObject[];
+  /** Returns an object whose properties are read only when a script uses them. */
+  readonly refer: (world: World, type: ClusterObjectType, name: string) => Value;
   readonly findParameters: (world: World, name: string) => Properties | undefined;
 }
 
@@ -79,16 +80,18 @@ function defineType<Row extends { readonly name: string; readonly id?: string },
     const common = bindProperties(world, set, row, 'common').list.map(({ name, value }) => [name, value]);
     return { ...own, ...Object.fromEntries(common.filter(([name]) => !Object.hasOwn(own, String(name)))) };
   };
-  function toObject(world: World, type: ClusterObjectType, row: Row): PsObject {
+  function createTraits(world: World, type: ClusterObjectType, row: Row): ObjectTraits {
+    let latest = { world, row };
     // An object stays valid when it is renamed. There is only one cluster, which has no ID.
     const findRow = (later: World) =>
       listRows(later).find((one) => type === 'Cluster' || (one.id ?? one.name) === (row.id ?? row.name));
-    return createObject(type, read(world, row), {
+    return {
       text: row.name,
       view: Object.keys(columns),
       reread(later) {
         const current = findRow(later);
-        return current && read(later, current);
+        if (current !== undefined) latest = { world: later, row: current };
+        return read(latest.world, latest.row);
       },
       toCommands(later, property, value) {
         const current = findRow(later);
@@ -96,15 +99,17 @@ function defineType<Row extends { readonly name: string; readonly id?: string },
         if (!set.common.some(({ name }) => name === property)) throw createFatalError('readOnly');
         return bindProperties(later, set, current, 'common').toCommands([[property, value]]);
       },
-    });
+    };
   }
   return {
     propertyNames: [...new Set([...getters.map(([name]) => name), ...set.common.map(({ name }) => name)])],
     writableNames: set.common.filter(isWritable).map(({ name }) => name),
-    list: (world, type, name) =>
-      listRows(world).flatMap((row) =>
-        name === undefined || row.name === name ? toObject(world, type, row) : [],
-      ),
+    list: (world, type) =>
+      listRows(world).map((row) => createObject(type, {}, createTraits(world, type, row)).refresh(world)),
+    refer(world, type, name) {
+      const row = listRows(world).find((one) => one.name === name);
+      return row ? createObject(type, {}, { ...createTraits(world, type, row), view: 'text' }) : null;
+    },
     findParameters(world, name) {
       const row = listRows(world).find((one) => one.name === name);
       return row && bindProperties(world, set, row, 'private');
@@ -118,8 +123,7 @@ function refer(
   type: ClusterObjectType,
   row: { readonly name: string } | null | undefined,
 ): Value {
-  const [object] = row ? definitions[type].list(world, type, row.name) : [];
-  return object === undefined ? null : new PsObject(type, object.list(), { ...object.traits, view: 'text' });
+  return row ? definitions[type].refer(world, type, row.name) : null;
 }
 
 const getCluster = (_: unknown, world: World): Value => refer(world, 'Cluster', world.cluster);

@@ -160,7 +160,7 @@ test.each([
   [
     `$g = Get-ClusterGroup FS1; $g | Set-ClusterParameter Floor 3 -Create; $g | Get-ClusterParameter
      $g | Set-ClusterParameter Floor -Delete; @($g | Get-ClusterParameter).Count`,
-    'Object Name  Value Type\n------ ----  ----- ----\nFS1    Floor     3 UInt32\n\n0',
+    'Object Name  Value Type\n------ ----  ----- ----\nFS1    Floor     3 UInt32\n0',
   ],
   ['(Get-ClusterResource *Witness | Get-ClusterParameter SharePath).Value', '\\\\DC\\witness'],
   [
@@ -240,6 +240,21 @@ test.each([
   expect(type(line)).toMatch(message);
   expect(world().entities).toEqual(before.entities);
   expect(world().cluster).toEqual(before.cluster);
+});
+
+test.each([
+  ['', '0'],
+  ['-NoStorage', '1'],
+])('Add-ClusterNode %s leaves %s disks to be added', (option, count) => {
+  const line = `Remove-ClusterGroup FS1 -RemoveResources -Force; Remove-ClusterResource ${DISK} -Force
+    Remove-ClusterNode B -Force; Add-ClusterNode B ${option}; [math]::Min(1, @(Get-ClusterAvailableDisk).Count)`;
+  expect(openPowerShell().type(line)).toBe(count);
+});
+
+test('Select-Object -First stops a cluster cmdlet before its next object', () => {
+  const line = `$null = Get-ClusterGroup FS1, 'Cluster Group' | Move-ClusterGroup -Node B | select -First 1
+    (Get-ClusterNode B | Get-ClusterGroup).Name`;
+  expect(openPowerShell().type(line)).toBe('FS1');
 });
 
 test('a parameter that has no effect says so', () => {

@@ -195,7 +195,7 @@ test.each([
 });
 
 test.each([
-  ['Get-Cluster | sus', 'Get-Cluster | Suspend-ClusterNode'],
+  ['Get-Cluster | suspend-clustern', 'Get-Cluster | Suspend-ClusterNode'],
   ['Suspend-ClusterNode -t', 'Suspend-ClusterNode -TargetNode'],
   ['Resume-ClusterNode A i', 'Resume-ClusterNode A Immediate'],
   ['Start-ClusterResource "file sh', 'Start-ClusterResource "File Share Witness"'],

@@ -118,7 +118,7 @@ function createSelector(call: CmdletCall): Stage {
       if (count > end) return last === undefined ? [] : keep(object);
       return count > skip ? write(object) : [];
     },
-    isSatisfied: () => last === undefined && first !== 0 && count >= end,
+    ...(last === undefined && Boolean(first) && { isSatisfied: () => count >= end }),
     *end() {
       const kept = rest.slice(0, Math.max(0, rest.length - (isFromEnd ? skip : 0)));
       for (const object of kept.slice(Math.max(0, kept.length - (last ?? 0)))) yield* write(object);

@@ -26,6 +26,7 @@ import {
 } from '../targets.ts';
 import { toText } from '../values/convert.ts';
 import { areGroupsSettled } from './role-cmdlets.ts';
+import { addToAvailableStorage, listAvailableDisks } from './storage-cmdlets.ts';
 
 const nameParameter = createNameParameter('ClusterNode');
 const common = { inputs: ['Cluster', 'ClusterNode'], output: 'ClusterNode' } as const;
@@ -117,7 +118,11 @@ function addNodes(call: CmdletCall): Change {
       job.findFailure(world) !== null || isRunningAsClusterMember(world, id);
     return { ...job, isDone: (world) => job.isDone(world) && hasJoined(world) };
   };
-  return { operations: nodes.map(toOperation) };
+  const addsDisks = !call.args.NoStorage && listAvailableDisks(call.world).length > 0;
+  return {
+    operations: nodes.map(toOperation),
+    ...(addsDisks && { next: (world: World) => addToAvailableStorage(world, listAvailableDisks(world)) }),
+  };
 }
 
 /** A running node hands over its roles and stops before it is evicted. */
@@ -125,12 +130,14 @@ function removeNodes(call: CmdletCall): Change {
   const names = listTargets(call, 'ClusterNode');
   const nodes = listClusterNodes(call.world).filter(({ name }) => names.includes(name));
   const running = nodes.filter(({ id }) => nodeState(call.world, id) !== 'Down');
+  const eviction: Change = { operations: names.map((node) => ({ command: { type: 'evictNode', node } })) };
+  if (running.length === 0) return eviction;
   return {
     operations: running.map((node) => ({
       command: { type: 'stopClusterNode', node: node.name },
       isDone: (world) => isNodeSettled(world, node),
     })),
-    next: () => ({ operations: names.map((node) => ({ command: { type: 'evictNode', node } })) }),
+    next: () => eviction,
   };
 }
 

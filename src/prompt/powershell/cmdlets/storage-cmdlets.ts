@@ -33,7 +33,7 @@ export const sessionParameter: ParameterSpec = {
 const shareName: ParameterSpec = { name: 'Name', type: 'list', isPositional: true };
 
 /** Lists the disks that every node can use and that are not yet resources, with the names that they would get. */
-function listAvailableDisks(world: World): readonly { readonly disk: Disk; readonly name: string }[] {
+export function listAvailableDisks(world: World): readonly { readonly disk: Disk; readonly name: string }[] {
   const nodes = listClusterNodes(world).map(({ name }) => name);
   const disks = suitableQuorumDisks(world, nodes).filter(
     ({ id }) => findDiskResource(world, id) === undefined,
@@ -44,11 +44,7 @@ function listAvailableDisks(world: World): readonly { readonly disk: Disk; reado
   return disks.map((disk, index) => ({ disk, name: names[index] ?? '' }));
 }
 
-function addDisks({ world, input }: CmdletCall): Change {
-  if (input === null) throw createError('missingValue', { name: 'InputObject' });
-  const numbers = input.map((object) => isKind(object, 'object') && object.get('Number'));
-  const disks = listAvailableDisks(world).filter(({ disk }) => numbers.includes(disk.number));
-  if (disks.length < new Set(numbers).size) throw createError('diskTaken');
+export function addToAvailableStorage(world: World, disks: ReturnType<typeof listAvailableDisks>): Change {
   const common = { description: '', separateMonitor: false, possibleOwners: [], dependsOn: [] };
   const group = world.entities.group[getDynamicQuorum(world).storageGroup]?.name ?? '';
   const isSettled = (later: World, name: string) =>
@@ -70,11 +66,16 @@ function addDisks({ world, input }: CmdletCall): Change {
         isDone: (later) => isSettled(later, resource),
       })),
     }),
-    getOutput: createOutput(
-      'ClusterResource',
-      disks.map(({ name }) => name),
-    ),
   };
+}
+
+function addDisks({ world, input }: CmdletCall): Change {
+  if (input === null) throw createError('missingValue', { name: 'InputObject' });
+  const numbers = input.map((object) => isKind(object, 'object') && object.get('Number'));
+  const disks = listAvailableDisks(world).filter(({ disk }) => numbers.includes(disk.number));
+  if (disks.length < new Set(numbers).size) throw createError('diskTaken');
+  const names = disks.map(({ name }) => name);
+  return { ...addToAvailableStorage(world, disks), getOutput: createOutput('ClusterResource', names) };
 }
 
 const toShareObject = ({ reader }: CmdletCall, { name, path, remark, scope }: Share): PsObject =>

@@ -93,7 +93,7 @@ function* runCmdlet(cmdlet: Exclude<CmdletSpec, { stream: unknown }>, createCall
   yield* 'operations' in result ? applyChange(call, result) : writeData(call, result);
 }
 
-/** Binds a cmdlet's arguments. Unless it streams, the cmdlet runs once with all of its input. */
+/** Binds a cmdlet's arguments. Unless it streams or can be stopped, the cmdlet runs once with all of its input. */
 export function createCmdletStage(
   context: Context,
   cmdlet: CmdletSpec,
@@ -138,17 +138,25 @@ export function createCmdletStage(
     const stage = cmdlet.stream(createCall());
     return hasInput ? stage : { ...stage, process: () => stage.process(direct?.[0] ?? null) };
   }
+  function* run(): Task {
+    try {
+      if (!('stream' in cmdlet)) yield* runCmdlet(cmdlet, createCall);
+    } catch (error) {
+      if (error instanceof ScriptError && error.severity !== 'script') error.source ??= cmdlet.name;
+      throw error;
+    }
+  }
+  if (hasInput && context.canBeStopped && cmdlet.inputs !== 'any')
+    return {
+      process(value) {
+        piped.splice(0, 1, refresh(value));
+        return run();
+      },
+    };
   const addInput = createCollector(context, piped);
   return {
     process: (value) =>
       hasInput && (value !== null || cmdlet.inputs !== 'any') ? addInput(refresh(value)) : [],
-    *end() {
-      try {
-        yield* runCmdlet(cmdlet, createCall);
-      } catch (error) {
-        if (error instanceof ScriptError && error.severity !== 'script') error.source ??= cmdlet.name;
-        throw error;
-      }
-    },
+    end: run,
   };
 }

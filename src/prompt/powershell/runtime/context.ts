@@ -54,6 +54,8 @@ export interface Context {
   readonly isDisplayed: boolean;
   /** Whether `out` is a command that would receive objects as formatted text, such as `findstr`. */
   readonly isReadAsText?: boolean;
+  /** Whether a later command can stop the pipeline, so that a cmdlet must not work ahead. */
+  readonly canBeStopped?: boolean;
   /** Whether a `try` block is running. */
   readonly isGuarded?: boolean;
   /** Whether this is the input's last statement. A test scenario does not wait for its last operation. */

@@ -174,6 +174,7 @@ export function* runPipeline(context: Context, { source, sourceRedirections, com
     downstream = {
       ...redirectTo(downstream, toSink(stage, hasInput)),
       isLast: downstream.isLast === true && !(cmdlet && 'change' in cmdlet),
+      canBeStopped: downstream.canBeStopped === true || stage.isSatisfied !== undefined,
       isReadAsText: isProgram || cmdlet?.name.startsWith('Out-') === true,
     };
   }

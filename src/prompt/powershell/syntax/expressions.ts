@@ -69,11 +69,12 @@ function readName(scanner: Scanner, pattern: RegExp): Expression {
 /** Parses the properties, method calls and indexes that follow a value. */
 export function parseMembers(scanner: Scanner, first: Expression): Expression {
   for (let target = first; ; ) {
-    const accessor = scanner.read(/\[|::|\.(?=[a-z_$"'(])/iy)?.[0];
+    const accessor = scanner.read(/\[|::|\.(?=[\w$"'(])/iy)?.[0];
     if (accessor === undefined) return target;
     if (accessor === '[') target = { kind: 'index', target, index: scanner.enclose(parseExpression, /]/y) };
     else {
-      const name = readName(scanner, /\w+/y);
+      // A number, as in `$Matches.1`, is the key of a hash table.
+      const name = scanner.peek(/\d/y) ? (readNumber(scanner) ?? scanner.fail()) : readName(scanner, /\w+/y);
       const args = scanner.read(/\(/y) ? scanner.readList(parseListItem) : undefined;
       target = { kind: 'member', target, name, isStatic: accessor === '::', ...(args && { args }) };
     }
