@@ -50,7 +50,7 @@ export type PipelineData =
 
 /** The work that a cmdlet does on one object. */
 export interface Operation {
-  /** Null if the object is already in the requested state. */
+  /** Null if the operation only waits. */
   readonly command: Command | null;
   /** The condition that the cmdlet waits for, if any. */
   readonly isDone?: (world: World) => boolean;

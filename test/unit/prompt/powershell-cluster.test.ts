@@ -213,7 +213,7 @@ test.each([
 
 test.each([
   ['Remove-ClusterGroup FS1 -Force', 145],
-  [`Remove-ClusterResource ${DISK} -Force`, 5001],
+  [`$null = Stop-ClusterGroup FS1; Remove-ClusterResource ${DISK} -Force`, 5001],
 ])('%s is rejected with error %i', (line, code) => {
   expect(openPowerShell().runStep({ run: line })).toContain(String(code));
 });

@@ -7,7 +7,7 @@ import { toRejectionError } from '../messages.ts';
 import { runInOrder } from '../operations.ts';
 import { clusterParameter, createOutput } from '../targets.ts';
 import { stopResource } from './resource-cmdlets.ts';
-import { awaitGroupOnline, listDiskNames, requireAddress } from './role-cmdlets.ts';
+import { listDiskNames, requireAddress, startGroup } from './role-cmdlets.ts';
 
 type Application = Pick<
   NonNullable<CommandOf<'configureApplication'>['application']>,
@@ -59,9 +59,8 @@ function addRole(call: CmdletCall, application: Application): Change {
     { command: { type: 'changeResourceGroup', resource: disk, group } },
     { command: { type: 'setResourceProperties', resource: application.resource, addDependency: [disk] } },
   ];
-  const start: Operation = { command: { type: 'onlineGroup', group }, ...awaitGroupOnline(call, group) };
   return {
-    ...runInOrder([{ command }, ...disks.flatMap(addDisk), start]),
+    ...runInOrder([{ command }, ...disks.flatMap(addDisk), startGroup(call, group)]),
     getOutput: createOutput('ClusterGroup', [group]),
   };
 }

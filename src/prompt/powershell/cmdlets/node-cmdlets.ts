@@ -85,10 +85,7 @@ function findDrainFailure(
 
 function suspendNode(call: CmdletCall, node: ComputerNode): Operation {
   const { Drain, ForceDrain, Wait, TargetNode: [target] = [] } = call.args;
-  if (!Drain && !ForceDrain)
-    return {
-      command: nodeState(call.world, node.id) === 'Paused' ? null : { type: 'pauseNode', node: node.name },
-    }; // WS-52
+  if (!Drain && !ForceDrain) return { command: { type: 'pauseNode', node: node.name } }; // WS-52
   const isDone = (world: World) => getDrainStatus(world, node.id) !== 'InProgress';
   return {
     command: {

@@ -43,9 +43,7 @@ function startResource(call: CmdletCall, name: string): Operation {
   const group = getGroupName(call.world, name);
   const isOnline = (world: World) => getState(world, name) === 'Online';
   return {
-    command: getState(call.world, name).startsWith('Online')
-      ? null
-      : { type: 'onlineResource', resource: name },
+    command: { type: 'onlineResource', resource: name },
     isDone: (world) => isOnline(world) || isGroupSettled(world, group),
     findFailure: (world) =>
       isOnline(world)

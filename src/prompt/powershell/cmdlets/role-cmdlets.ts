@@ -5,7 +5,6 @@ import {
   getDynamicQuorum,
   groupState,
   isGroupBusy,
-  isGroupStopping,
   isRunningAsClusterMember,
   listGroupResources,
   resourceState,
@@ -59,7 +58,7 @@ export function isGroupSettled(world: World, name: string): boolean {
 export const areGroupsSettled = (world: World): boolean =>
   rows(world, 'group').every(({ name }) => isGroupSettled(world, name));
 
-export const awaitGroupOnline = (call: CmdletCall, name: string): Omit<Operation, 'command'> => ({
+const awaitGroupOnline = (call: CmdletCall, name: string): Omit<Operation, 'command'> => ({
   isDone: (world) => isGroupSettled(world, name),
   findFailure: (world) =>
     listResourceStates(world, name).every((state) => state === 'Online')
@@ -67,23 +66,19 @@ export const awaitGroupOnline = (call: CmdletCall, name: string): Omit<Operation
       : (findResourceFailure(call, world, name) ?? createError('notOnline', { name })),
 });
 
-function startGroup(call: CmdletCall, group: string): Operation {
-  const isStarted = listResourceStates(call.world, group).every((state) => state.startsWith('Online'));
-  return { command: isStarted ? null : { type: 'onlineGroup', group }, ...awaitGroupOnline(call, group) };
-}
+export const startGroup = (call: CmdletCall, group: string): Operation => ({
+  command: { type: 'onlineGroup', group },
+  ...awaitGroupOnline(call, group),
+});
 
-const stopGroup = ({ world }: CmdletCall, group: string): Operation => ({
-  command: listResourceStates(world, group).every((state) => state === 'Offline')
-    ? null
-    : { type: 'offlineGroup', group },
+const stopGroup = (group: string): Operation => ({
+  command: { type: 'offlineGroup', group },
   isDone: (world) => isGroupSettled(world, group),
 });
 
 function moveGroup(call: CmdletCall, group: string): Operation {
   const [target] = (call.args.Node ?? []).map((name) => connectToComputer(call, name));
   const source = findGroupByName(call.world, group);
-  if (target !== undefined && source?.owner === target.id && !isGroupStopping(call.world, source.id))
-    return { command: null };
   return {
     command: { type: 'moveGroup', group, to: target?.name ?? '' },
     isDone: (world) => isGroupSettled(world, group),
@@ -136,8 +131,7 @@ function sortDependentsFirst(resources: readonly Resource[]): readonly Resource[
 }
 
 /** With `-RemoveResources`, the group goes offline, and its disks return to Available Storage. */
-function planRemoval(call: CmdletCall, group: string): readonly Operation[] {
-  const { world, args } = call;
+function planRemoval({ world, args }: CmdletCall, group: string): readonly Operation[] {
   const command = { type: 'deleteGroup', group } as const;
   const result = validateCommand(world, command);
   const row = findGroupByName(world, group);
@@ -152,7 +146,7 @@ function planRemoval(call: CmdletCall, group: string): readonly Operation[] {
           : { type: 'deleteResource', resource, withDependents: false },
     }),
   );
-  return [stopGroup(call, group), ...removals, { command }];
+  return [stopGroup(group), ...removals, { command }];
 }
 
 function addFileServer(call: CmdletCall): Change {
@@ -215,7 +209,7 @@ export const roleCmdlets: readonly CmdletSpec[] = [
     inputs: ['ClusterGroup'],
     output: 'ClusterGroup',
     examples: ['Stop-ClusterGroup FS1'],
-    change: (call) => changeEach(call, 'ClusterGroup', (name) => stopGroup(call, name)),
+    change: (call) => changeEach(call, 'ClusterGroup', stopGroup),
   },
   {
     name: 'Add-ClusterGroup',
