@@ -19,7 +19,7 @@ const lines: Partial<Record<Command['type'], string>> = {
   addRegistryCheckpoint: `Add-ClusterCheckpoint ${NAME} -RegistryCheckpoint Software`,
   changeResourceGroup: `Move-ClusterResource ${DISK} 'Available Storage'`,
   cleanUpNode: 'Clear-ClusterNode B -Force',
-  configureApplication: 'Add-ClusterGenericServiceRole APP -ServiceName Orders -StaticAddress 10.1.0.77',
+  configureApplication: 'Add-ClusterGenericServiceRole APP -ServiceName W32Time -StaticAddress 10.1.0.77',
   createFailoverCluster: 'New-Cluster C2 -StaticAddress 10.1.0.77',
   createGroup: 'Add-ClusterGroup G',
   createResource: ADD_IP,
@@ -195,8 +195,8 @@ test.each([
   ["(Get-ClusterNode B).Description = 'Rack 2'; (Get-ClusterNode B).Description", 'Rack 2'],
   [
     `Remove-ClusterGroup FS1 -RemoveResources -Force
-     $g = Add-ClusterGenericServiceRole APP -ServiceName Orders -Storage ${DISK} -StaticAddress 10.1.0.77
-     "$($g.GroupType) $($g.State)"; (Get-ClusterResourceDependency Orders).DependencyExpression`,
+     $g = Add-ClusterGenericServiceRole APP -ServiceName W32Time -Storage ${DISK} -StaticAddress 10.1.0.77
+     "$($g.GroupType) $($g.State)"; (Get-ClusterResourceDependency W32Time).DependencyExpression`,
     'GenericService Online\n([APP]) and ([Disk (FS1)])',
   ],
   [
@@ -231,7 +231,7 @@ test.each([
   ["(Get-ClusterNetwork private).Role = 'Other'", /not a valid value/],
   ["(Get-ClusterNode A).Name = 'Z'", /read-only/],
   [
-    `Add-ClusterGenericServiceRole APP -ServiceName Orders -Storage ${DISK} -StaticAddress 10.1.0.77`,
+    `Add-ClusterGenericServiceRole APP -ServiceName W32Time -Storage ${DISK} -StaticAddress 10.1.0.77`,
     /Available Storage/,
   ],
 ])('%s fails without changing the cluster', (line, message) => {

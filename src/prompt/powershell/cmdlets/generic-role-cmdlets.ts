@@ -114,7 +114,7 @@ export const genericRoleCmdlets: readonly CmdletSpec[] = [
   createRoleCmdlet(
     'Add-ClusterGenericServiceRole',
     [{ name: 'ServiceName', type: 'string', isRequired: true }, checkpointParameter],
-    '-ServiceName Orders',
+    '-ServiceName W32Time',
     (args) => {
       const serviceName = requireValue(args, 'ServiceName');
       return { resource: serviceName, resourceType: 'Generic Service', parameters: { serviceName } };
