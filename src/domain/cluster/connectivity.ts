@@ -136,7 +136,7 @@ export function listNodeIdsInSamePartition(
     );
     part.push(...reachable);
   }
-  if (part.length < 3 || world.cluster?.dynamicQuorum === undefined) return part;
+  if (part.length < 3 || !getGenerationRules(world).needsFullConnectivity) return part;
   const ordered = part.toSorted((a, b) => candidates.indexOf(a) - candidates.indexOf(b));
   const set = splitIntoConnectedSets(world, ordered).find((one) => one.includes(node));
   return part.filter((other) => set?.includes(other));

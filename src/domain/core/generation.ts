@@ -1,4 +1,4 @@
-import { hours } from '#kernel';
+import { hours, minutes } from '#kernel';
 import type { ProtocolRules } from './protocol.ts';
 
 /** The differences between generations of Windows clustering. No other code checks the version. */
@@ -38,6 +38,12 @@ export interface GenerationRules {
   /** Whether a node that was evicted while it was down clears its configuration when it starts (N-28). */
   readonly cleansUpEvictedNodes: boolean;
   readonly protocol: ProtocolRules;
+  /** Whether every member must reach every other directly (WS-3). */
+  readonly needsFullConnectivity: boolean;
+  /** How long the cluster waits for a resource to answer a health check, or null for no limit. */
+  readonly deadlockTimeoutMs: number | null;
+  /** Whether the servers log the events of Windows Server 2008 and later, with their IDs and levels. */
+  readonly logsFailoverClusteringEvents: boolean;
   readonly resourceDefaults: { readonly restartThreshold: number; readonly retryPeriodMs: number | null };
   /** Whether a failed resource is retried after every retry period, instead of only once. */
   readonly repeatsRetries: boolean;
@@ -75,6 +81,9 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
       renamesClusterOnline: true,
       persistsMaintenanceMode: false,
     },
+    needsFullConnectivity: false,
+    deadlockTimeoutMs: null,
+    logsFailoverClusteringEvents: false,
     resourceDefaults: { restartThreshold: 3, retryPeriodMs: null },
     repeatsRetries: false,
     defaultFailoverThreshold: { stored: 10, limit: () => 10 }, // P-1
@@ -108,6 +117,9 @@ const rulesByGeneration: Readonly<Record<Generation, GenerationRules>> = {
       renamesClusterOnline: false,
       persistsMaintenanceMode: true,
     },
+    needsFullConnectivity: true,
+    deadlockTimeoutMs: minutes(5),
+    logsFailoverClusteringEvents: true,
     resourceDefaults: { restartThreshold: 1, retryPeriodMs: hours(1) }, // WS-63
     repeatsRetries: true,
     defaultFailoverThreshold: { stored: 0xffffffff, limit: (nodes) => nodes - 1 }, // WS-64

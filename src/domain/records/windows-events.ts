@@ -1,7 +1,7 @@
 import { ms, type SimTime } from '#kernel';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { DomainEventType } from '../core/event-types.ts';
-import { isAvailableIn } from '../core/generation.ts';
+import { getGenerationRules } from '../core/generation.ts';
 import { findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
@@ -121,7 +121,7 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
   if (node === undefined) return [];
   const device = world.entities.device[node.device]?.name ?? '';
   const adapters = listAdapterNames(world, node);
-  const isCurrent = isAvailableIn(world, { generation: 'current' });
+  const isCurrent = getGenerationRules(world).logsFailoverClusteringEvents;
   const found: WindowsEvent[] = [];
   let running = wasRunningInitially(world, node, device);
   const context = new LogContext(world);

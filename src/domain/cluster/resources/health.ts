@@ -1,5 +1,6 @@
 import { addDelay, ms, type SimTime } from '#kernel';
 import { resourceChartId } from '../../core/charts.ts';
+import { getGenerationRules } from '../../core/generation.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import type { ResourceCheck } from '../resource-types/resource-type-spec.ts';
@@ -61,9 +62,6 @@ function nextPoll(world: World, resource: Resource, everyMs: number): SimTime {
   return addDelay(world.now, ms(since === 0 ? everyMs : (everyMs - (since % everyMs)) % everyMs));
 }
 
-/** How long a current cluster waits for a resource to answer a health check. */
-const DEADLOCK_TIMEOUT_MS = 300_000;
-
 /**
  * Returns when a health check will detect the fault, or null if none ever will. Windows Server 2003 waits
  * indefinitely for a hung resource (R-46).
@@ -75,8 +73,8 @@ function faultDetectionTime(world: World, resource: Resource, ailment: ResourceP
   if (ailment.kind === 'crashed') return signals ? world.now : nextPoll(world, resource, looksAliveMs); // E-45, R-38
   if (ailment.kind === 'sick')
     return nextPoll(world, resource, ailment.seenBy === 'isAlive' || signals ? isAliveMs : looksAliveMs);
-  if (world.cluster?.dynamicQuorum !== undefined)
-    return ms(Math.max(world.now, ailment.since + DEADLOCK_TIMEOUT_MS));
+  const { deadlockTimeoutMs } = getGenerationRules(world);
+  if (deadlockTimeoutMs !== null) return ms(Math.max(world.now, ailment.since + deadlockTimeoutMs));
   if (!signals) return null;
   const limit = resource.hangLimitMs ?? timing.isAliveTimeoutMs;
   const firstMiss = Math.ceil(ailment.since / timing.exchangeHealthMs) * timing.exchangeHealthMs; // E-41
