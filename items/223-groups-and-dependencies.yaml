@@ -241,7 +241,8 @@ items:
       - within: { time: 1m, expect: { resource: FaxApp, state: Online } }
     options:
       - { id: application, right: true, do: [{ run: "cluster res FaxApp /removedep:Outbox" }] }
-      - { id: disk, do: [{ run: 'cluster res Outbox /removedep:"Disk E:"' }] }
+      - id: disk
+        do: [{ offline: { group: Fax } }, { wait: 1m }, { run: 'cluster res Outbox /removedep:"Disk E:"' }]
       - { id: affect, do: [{ set: { resource: Outbox, affectGroup: false } }] }
       - id: regroup
         do: [{ create: { group: Retired } }, { run: "cluster res Outbox /moveto:Retired" }]

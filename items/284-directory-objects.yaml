@@ -23,8 +23,7 @@ items:
       - { id: prestage, right: true, do: [{ computerObject: { do: create, of: MAIL7, rights: true } }] }
       - { id: delete, do: [{ computerObject: { do: delete, of: OTHER1 } }] }
       - { id: role, do: [{ delegate: { account: svc-cluster, role: fullAdministrator } }] }
-      - id: ntlm
-        do: [{ offline: { resource: MAIL7 } }, { set: { resource: MAIL7, requireKerberos: false } }]
+      - { id: ntlm, do: [{ set: { resource: MAIL7, requireKerberos: false } }] }
     text:
       en:
         question: >-
@@ -92,8 +91,7 @@ items:
       - { id: permissions, right: true, do: [{ computerObject: { do: grantPermissions, of: POST1 } }] }
       - { id: container, do: [{ computerObject: { do: allowCreation } }] }
       - { id: reset, do: [{ computerObject: { do: reset, of: POST1 } }] }
-      - id: ntlm
-        do: [{ offline: { resource: POST1 } }, { set: { resource: POST1, requireKerberos: false } }]
+      - { id: ntlm, do: [{ set: { resource: POST1, requireKerberos: false } }] }
     text:
       en:
         question: >-

@@ -22,13 +22,7 @@ items:
       - within: { time: 30m, expect: { usersWithMail: {}, atLeast: 100 } }
     options:
       - { id: delete, right: true, do: [{ heal: { kind: foreignRecord, resource: Name (EVS1) } }] }
-      - id: require
-        do:
-          - offline: { resource: Name (EVS1) }
-          - wait: 2m
-          - run: cluster res "Name (EVS1)" /priv RequireDNS=1
-          - online: { group: EVS1 }
-          - wait: 30m
+      - { id: require, do: [{ set: { resource: Name (EVS1), requireDns: true } }] }
       - { id: register, do: [{ run: { line: ipconfig /registerdns, on: NODE1 } }] }
       - { id: move, do: [{ move: { group: EVS1, to: NODE2 } }, { wait: 5m }] }
     text:
