@@ -99,8 +99,11 @@ twists:
       - id: no-wait
         past:
           - { wait: 2m, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1] } }
+        # Only the change that keeps the current owner is accepted (CM-27).
         colleagues:
           - { id: relapse, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE3] }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
+          - { id: relapse-on-second, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE2] }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
+          - { id: relapse-on-first, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1] }, delay: [0s, 0s], when: { kind: nodesPatched, nodes: 1 } }
       # The drain is rejected, because no other node is up (WS-83).
       - id: ignores-errors
         past:

@@ -10,6 +10,7 @@ steps:
   - { name: restart-first, wait: 4m, do: { type: restartComputer, node: NODE1 } }
   - { name: resume-first, wait: 2m, patience: 15m, do: { type: resumeClusterNode, node: NODE1 } }
 
+  - { for: no-wait, name: recover, wait: 1m, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1, NODE2, NODE3] } }
   - { for: ignores-errors, name: recover, wait: 1m, patience: 15m, do: { type: resumeClusterNode, node: NODE1 } }
   - { for: ignores-errors, name: recover, do: { type: resumeClusterNode, node: NODE3 } }
   - { for: ignores-witness, name: recover, wait: 1m, patience: 15m, do: { type: onlineResource, resource: Cluster Disk 1 } }
@@ -18,7 +19,6 @@ steps:
   - { name: restart-second, wait: 4m, do: { type: restartComputer, node: NODE2 } }
   - { name: resume-second, wait: 2m, patience: 15m, do: { type: resumeClusterNode, node: NODE2 } }
 
-  - { for: no-wait, name: recover, do: { type: setResourceProperties, resource: Cluster Disk 2, possibleOwners: [NODE1, NODE2, NODE3] } }
   - { name: drain-third, wait: 1m, do: { type: drainNode, node: NODE3 } }
   - { name: update-third, wait: 1m, do: { type: installUpdate, node: NODE3 } }
   - { name: restart-third, wait: 4m, do: { type: restartComputer, node: NODE3 } }

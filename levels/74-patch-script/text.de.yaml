@@ -65,9 +65,11 @@ twists:
     Führen Sie auch
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS` aus.
 tickets:
-  no-wait:
+  no-wait: &restricted
     from: Tom, Ihr Kollege
-    says: Ich habe Cluster Disk 2 für einen kurzen Test auf NODE3 beschränkt. Ändern Sie das ruhig, wenn es stört.
+    says: Ich habe Cluster Disk 2 für einen kurzen Test auf den aktuellen Knoten beschränkt. Ändern Sie das ruhig, wenn es stört.
+  relapse-on-second: *restricted
+  relapse-on-first: *restricted
   ignores-errors:
     from: Tom, Ihr Kollege
     says: Ich habe NODE1 und NODE3 angehalten, um die Firmware zu prüfen. Setzen Sie sie bei Bedarf fort.

@@ -57,9 +57,11 @@ twists:
     The witness is offline and NODE3 has no vote, so a restart would lose quorum. Also run
     `Start-ClusterResource "Cluster Disk 1" -Cluster FILECLUS`.
 tickets:
-  no-wait:
+  no-wait: &restricted
     from: Tom, your colleague
-    says: I've restricted Cluster Disk 2 to NODE3 for a quick test. Change it back if it gets in your way.
+    says: I've restricted Cluster Disk 2 to its current node for a quick test. Change it back if it gets in your way.
+  relapse-on-second: *restricted
+  relapse-on-first: *restricted
   ignores-errors:
     from: Tom, your colleague
     says: I've paused NODE1 and NODE3 to check their firmware. Resume them if you need them.

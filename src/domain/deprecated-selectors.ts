@@ -14,7 +14,6 @@ export type { MissingClusterHardware } from './cluster/missing-hardware.ts';
 export { INFORMATION_STORE_TYPE, MTA_TYPE } from './cluster/resource-types/exchange-type-names.ts';
 export type { MountPointProblem } from './cluster/resources/mount-points.ts';
 export { isResourceTypeAtLimit } from './cluster/resources/resource-types.ts';
-export { listDirectDependents } from './cluster/resources/resources.ts';
 export { isGroupStopping, listSteppedResources, resourceIdFromChartId } from './cluster/states.ts';
 export { canReplaceCluster, isClusterStopped } from './cluster/stopped-cluster.ts';
 export { getTopLevelState } from './core/charts.ts';

@@ -329,7 +329,11 @@ export {
   listRegisteredResourceTypes,
   type RegisteredResourceType,
 } from './cluster/resources/resource-types.ts';
-export { listGroupPossibleOwners, listGroupResources } from './cluster/resources/resources.ts';
+export {
+  listDirectDependents,
+  listGroupPossibleOwners,
+  listGroupResources,
+} from './cluster/resources/resources.ts';
 export {
   countRecentFailures,
   decideFailureResponse,

@@ -176,3 +176,13 @@ cases:
       - run: Test-Cluster -Node A
       - wait: 3m
       - run: { line: 'findstr /c:"not visible to B" C:\Windows\Cluster\Reports\Validation-1.txt', on: A }
+
+  - id: WS-87-a-new-role-takes-over-the-users-of-a-deleted-one
+    cites: [WS-87]
+    given: { nodes: [A, B], quorum: { kind: dynamic, witness: share }, fileServers: [{ name: FS1, owner: A, users: 80 }] }
+    steps:
+      - run: Remove-ClusterGroup FS1 -RemoveResources -Force
+      - wait: 2m
+      - run: Add-ClusterFileServerRole -Name FILES -StaticAddress 10.1.0.77 -Storage (Get-ClusterGroup 'Available Storage' | Get-ClusterResource).Name
+      - wait: 1h
+      - expect: { lostUserMinutes: { evs: FILES }, atLeast: 160, atMost: 400 }

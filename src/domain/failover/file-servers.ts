@@ -9,13 +9,21 @@ import type { World } from '../core/world.ts';
 
 export const listFileServers = (world: World): readonly FileServer[] => world.cluster?.fileServers ?? [];
 
-/** Records a new role. It gets the users that the level lists for its name, or else all users if it is the first. */
+/**
+ * Records a new role. It takes over the users of a deleted role. Otherwise, it gets the users that the level lists
+ * for its name, or else all users if it is the first.
+ */
 export function registerFileServer(tx: Tx, name: string, group: GroupId): void {
-  const id = `fileServer:${name}` as const;
-  const others = listFileServers(tx.world).filter((server) => server.id !== id);
+  const servers = listFileServers(tx.world);
   const listed = Object.entries(tx.world.mailboxes).find(([server]) => sameName(server, name))?.[1];
-  const users = listed?.users ?? (others.length === 0 ? tx.world.mailUsers : 0);
-  tx.patchCluster({ fileServers: [...others, { id, name, group, users, inServiceSince: null }] });
+  const deleted = servers.filter((server) => tx.find('group', server.group) === undefined);
+  const replaced =
+    servers.find((server) => sameName(server.name, name)) ?? (listed === undefined ? deleted[0] : undefined);
+  const users = listed?.users ?? (servers.length === 0 ? tx.world.mailUsers : 0);
+  const taken = servers.some(({ id }) => id === `fileServer:${name}`);
+  const id = `fileServer:${taken ? `${name}#${group}` : name}` as const;
+  const server = { id, users, inServiceSince: null, ...replaced, name, group };
+  tx.patchCluster({ fileServers: [...servers.filter((other) => other !== replaced), server] });
 }
 
 /** Whether the File Server resource is online and responding, and users can reach its address (WS-87). */
