@@ -7,8 +7,8 @@ export const beganBeforeHandover = ({ goal }: World): boolean => goal.handover =
 export const beganBeforeVersion15 = ({ goal }: World): boolean => goal.beganUnder === undefined;
 
 /**
- * Whether the refusals that rules version 15 took from [MS-CMRP] are waived. The steps of a level that an
- * earlier release stored can depend on their absence, and so can any level's setup steps, which precede the run.
+ * Whether the refusals and the holding of groups that rules version 15 took from [MS-CMRP] are waived. The steps
+ * of a level that an earlier release stored can depend on that, and so can any level's setup steps.
  */
 export const isExemptFromProtocol = (world: World): boolean =>
   beganBeforeVersion15(world) || world.goal.hasEarlierLevel === true;
