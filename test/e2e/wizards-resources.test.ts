@@ -180,7 +180,7 @@ async function networkName(admin: AdminWindow): Promise<void> {
   const { driver } = admin;
   const wizard = await begin(admin, 'Shares', 'Network Name', 'Shares Name');
   await toDependencies(driver, wizard);
-  await expectWizardBlocked(wizard, 'A required dependency (IP Address) is missing.');
+  await expectWizardBlocked(wizard, 'This resource must depend on a resource of the type IP Address.');
   await driver.moveOptions(wizard, 'Available resources', ['Shares IP']);
   await goToNextPage(driver, wizard, 'Network Name Parameters');
   await checkScreen(driver, 'new resource network name');
@@ -307,7 +307,10 @@ async function groupsOfResources({ driver, window, tree, list }: AdminWindow): P
   await driver.page.getByRole('menuitem', { name: 'Move Group' }).click();
   for (const [item, why] of [
     ['Best Possible', 'No other node is currently available to host this group.'],
-    ['NODE1', 'The node must be a possible owner of every resource in the group.'],
+    [
+      'NODE1',
+      'NODE1 is not a possible owner of every resource in the group. Add it to the possible owners, or use another node.',
+    ],
   ] as const)
     await driver.page.getByRole('menuitem', { name: item }).filter({ hasText: why }).waitFor();
   for (let menu = 0; menu < 2; menu += 1) await driver.page.keyboard.press('Escape');

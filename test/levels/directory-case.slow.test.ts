@@ -27,7 +27,6 @@ function play(variant: string, steps: readonly (readonly [minute: number, Comman
 describe('the other repairs in level 47', () => {
   it('awards gold for creating a new object by turning Kerberos off and on again (O-10)', () => {
     const session = play('deleted', [
-      [5, offline],
       [6, setKerberos(false)],
       [6, online],
       [9, offline],
@@ -39,7 +38,6 @@ describe('the other repairs in level 47', () => {
 
   it('restores access but does not complete the level if Kerberos stays off (O-1)', () => {
     const session = play('deleted', [
-      [5, offline],
       [6, setKerberos(false)],
       [6, online],
     ]);

@@ -7,6 +7,7 @@ import {
   resourceState,
   rows,
 } from '#domain/selectors';
+import { listFailoverTargets } from '../../src/domain/cluster/groups/failover.ts';
 
 /**
  * The states in which a statechart may remain indefinitely. It must always leave any other state without
@@ -53,6 +54,7 @@ function listStuckResources(world: World): readonly string[] {
   if (world.cluster?.startMode === 'fixQuorum') return []; // Q-41: nothing starts automatically
   return rows(world, 'group')
     .filter(({ owner }) => chartStatePath(world, `clussvc:${owner}`) === 'up')
+    .filter((group) => group.formerOwner === undefined || listFailoverTargets(world, group).length > 0) // CM-29
     .filter(({ keptOffline }) => keptOffline !== true) // G-11
     .filter((group) => groupState(world, group) !== 'Failed')
     .filter((group) => group.failovers.length < getFailoverLimit(world, group))

@@ -117,3 +117,37 @@ cases:
       - evict: A
       - wait: 10m
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 1000 }
+
+  - id: G-7-users-keep-their-mail-when-the-resources-change-groups
+    cites: [G-7, CM-30]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100 }] }
+    steps:
+      - run: { on: A, line: cluster group G2 /create }
+      - run: 'cluster res "HTTP (EVS1)" /move:G2'
+      - always: { for: 5m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+      - move: { group: G2, to: B }
+      - wait: 10m
+      - expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 }
+
+  - id: R-52-a-group-does-not-start-on-a-node-that-cannot-own-it
+    cites: [R-52]
+    given: { nodes: [A, B], groups: [{ name: G1, owner: A, resources: [{ name: R1 }, { name: R2 }] }] }
+    steps:
+      - offline: { group: G1 }
+      - within: { time: 1m, expect: { group: G1, state: Offline } }
+      - set: { resource: R2, possibleOwners: [B] }
+      - refused: { step: { online: { group: G1 } }, code: owner.notPossible }
+
+  - id: V-15-a-broadcast-address-is-rejected
+    cites: [V-15]
+    given: { nodes: [A, B] }
+    steps:
+      - refused: { step: { run: 'cluster res "Cluster IP Address" /priv Address=10.1.255.255' }, code: address.invalid }
+
+  - id: CM-46-a-failed-group-that-is-still-stopping-rejects-a-start
+    cites: [CM-46]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100 }] }
+    steps:
+      - run: 'cluster res "Name (EVS1)" /priv Name=MAIL2'
+      - run: cluster group EVS1 /move:B /wait || echo failed
+      - refused: { step: { online: { group: EVS1 } }, code: 5023 }

@@ -186,3 +186,21 @@ cases:
       - run: Add-ClusterFileServerRole -Name FILES -StaticAddress 10.1.0.77 -Storage (Get-ClusterGroup 'Available Storage' | Get-ClusterResource).Name
       - wait: 1h
       - expect: { lostUserMinutes: { evs: FILES }, atLeast: 160, atMost: 400 }
+
+  - id: WS-87-a-role-keeps-its-users-and-its-disk-in-another-group
+    cites: [WS-87, R-21]
+    given: &role { nodes: [A, B], quorum: { kind: dynamic, witness: share }, fileServers: [{ name: FS1, owner: A }] }
+    steps:
+      - run: Move-ClusterGroup 'Available Storage' A; Move-ClusterResource 'Disk (FS1)' -Group 'Available Storage'
+      - always: { for: 10m, expect: { lostUserMinutes: { evs: FS1 }, is: 0 } }
+      - refused:
+          step: { run: "Add-ClusterFileServerRole -Name FS2 -Storage 'Disk (FS1)' -StaticAddress 10.1.0.77" }
+          code: disk.hasDependencies
+
+  - id: WS-87-users-lose-a-file-server-whose-name-changes
+    cites: [WS-87]
+    given: *role
+    steps:
+      - run: Get-ClusterResource 'Name (FS1)' | Set-ClusterParameter Name FS2; Move-ClusterGroup FS1 B
+      - wait: 1h
+      - expect: { lostUserMinutes: { evs: FS1 }, atLeast: 1000 }

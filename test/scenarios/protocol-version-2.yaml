@@ -664,3 +664,34 @@ cases:
       - within: { time: 1m, expect: { node: B, state: Down } }
       - refused: { step: { run: 'cluster /changepassword:N3w-pass!,Heart-8eat' }, code: 5037 }
       - run: 'cluster /changepassword:N3w-pass!,Heart-8eat /force'
+
+  - id: CM-75-v2-possible-owners-of-the-quorum-resource
+    cites: [CM-75]
+    given: *plain
+    steps:
+      - run: 'cluster res "Disk Q:" /removeowner:B'
+      - fault: { kind: power, node: A }
+      - within: { time: 2m, expect: { resource: "Disk Q:", state: Online, owner: B } }
+
+  - id: CM-76-v2-removing-the-last-possible-owner
+    cites: [CM-76]
+    given: *plain
+    steps:
+      - offline: { group: G1 }
+      - within: { time: 1m, expect: { group: G1, state: Offline } }
+      - run: 'cluster res R3 /removeowner:B'
+      - refused: { step: { run: 'cluster res R3 /removeowner:A' }, code: 87 }
+
+  - id: CM-77-v2-required-dependencies
+    cites: [CM-77]
+    given: *plain
+    steps:
+      - offline: { resource: Cluster IP Address }
+      - within: { time: 1m, expect: { resource: Cluster IP Address, state: Offline } }
+      - refused: { step: { run: 'cluster res "Cluster Name" /removedep:"Cluster IP Address"' }, code: resource.dependencyMissing }
+
+  - id: CM-78-v2-regrouping-the-quorum-resource
+    cites: [CM-78]
+    given: *plain
+    steps:
+      - refused: { step: { run: 'cluster res "Disk Q:" /moveto:G1' }, code: 5026 }

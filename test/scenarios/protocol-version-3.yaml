@@ -654,3 +654,17 @@ cases:
       - stopService: B
       - within: { time: 1m, expect: { node: B, state: Down } }
       - refused: { step: { run: 'Resume-ClusterNode B' }, code: 5050 }
+
+  - id: CM-77-v3-required-dependencies
+    cites: [CM-77]
+    given: *plain
+    steps:
+      - offline: { resource: Cluster IP Address }
+      - within: { time: 1m, expect: { resource: Cluster IP Address, state: Offline } }
+      - refused: { step: { run: 'Remove-ClusterResourceDependency "Cluster Name" "Cluster IP Address"' }, code: resource.dependencyMissing }
+
+  - id: CM-78-v3-regrouping-the-quorum-resource
+    cites: [CM-78]
+    given: *plain
+    steps:
+      - refused: { step: { run: 'Move-ClusterResource "File Share Witness" -Group G1' }, code: 5026 }

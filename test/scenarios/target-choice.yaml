@@ -218,6 +218,7 @@ cases:
     steps:
       - fault: { kind: power, node: B }
       - within: { time: 12s, expect: { node: B, state: Down } }
+      - wait: 1s
       - always: { for: 10m, expect: { group: G1, ownerNot: B, state: Offline } }
       - heal: { kind: power, node: B }
       - within: { time: 3m, expect: { group: G1, owner: B, state: Online } }

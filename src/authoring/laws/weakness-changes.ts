@@ -60,6 +60,17 @@ function setQuorum({ world }: ExchangeTargets, weak: Fields<'setQuorum'>): Weakn
   return toggle({ type: 'setQuorum', ...usual, ...weak }, usual);
 }
 
+/** Makes the System Attendant depend on only its first disk. Both ends must be offline for that (CM-24). */
+const releaseOtherDisks = ({ attendant, group, name, disk }: ExchangeTargets): readonly Command[] => [
+  { type: 'offlineGroup', group: group.name },
+  {
+    type: 'setResourceProperties',
+    resource: attendant?.name ?? '',
+    dependsOn: [name?.name ?? '', disk?.name ?? ''],
+  },
+  { type: 'onlineGroup', group: group.name },
+];
+
 const listNodeNames = ({ world }: ExchangeTargets) => listClusterNodes(world).map(({ name }) => name);
 const findFrontEnd = ({ world }: ExchangeTargets) => listNlbHostNodes(world).at(-1)?.name ?? '';
 const inStorageGroup = ({ onServer, storageGroup }: ExchangeTargets) => ({
@@ -224,17 +235,7 @@ const exchangeChanges: Readonly<Record<Exclude<GeneralWeaknessId, keyof typeof c
     [{ type: 'offlineResource', resource: search?.name ?? '' }],
     [{ type: 'onlineResource', resource: search?.name ?? '' }],
   ],
-  dependencyMissing({ attendant, group, name, disk }) {
-    const resource = attendant?.name ?? '';
-    const dependsOn = [name?.name ?? '', disk?.name ?? ''];
-    return [
-      [
-        { type: 'offlineResource', resource },
-        { type: 'setResourceProperties', resource, dependsOn },
-        { type: 'onlineGroup', group: group.name },
-      ],
-    ];
-  },
+  dependencyMissing: (targets) => [releaseOtherDisks(targets)],
   hangDetectionOff() {
     const setAction = (value: number | null): Command => ({
       type: 'storeProperties',
@@ -249,7 +250,14 @@ const exchangeChanges: Readonly<Record<Exclude<GeneralWeaknessId, keyof typeof c
       { type: 'startClusterService', node: targets.owner, switches: '/noquorumlogging' },
     ],
   ],
-  quorumOnDataDisk: (targets) => setQuorum(targets, { resource: targets.disk?.name ?? '' }),
+  quorumOnDataDisk(targets) {
+    const { world, attendant, disk } = targets;
+    const other = rows(world, 'resource').find(
+      ({ id, parameters }) =>
+        parameters.disk !== undefined && id !== disk?.id && attendant?.dependsOn.includes(id),
+    );
+    return [[...releaseOtherDisks(targets), { type: 'setQuorum', resource: other?.name ?? '' }]]; // CM-68
+  },
   quorumInServerGroup({ group }) {
     const resource = 'Majority Node Set';
     return [

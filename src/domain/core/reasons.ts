@@ -591,6 +591,7 @@ export const reasonCodes = [
   'node.outsideDomain',
   'drain.noTarget',
   'disk.notAvailable',
+  'disk.hasDependencies',
   'address.noClientNetwork',
   'witness.unreachable',
   'witness.accessDenied',

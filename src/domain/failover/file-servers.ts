@@ -26,13 +26,14 @@ export function registerFileServer(tx: Tx, name: string, group: GroupId): void {
   tx.patchCluster({ fileServers: [...servers.filter((other) => other !== replaced), server] });
 }
 
-/** Whether the File Server resource is online and responding, and users can reach its address (WS-87). */
+/** Whether the File Server resource is online and responding, and users can reach its name and address (WS-87). */
 export function isFileServerUp(world: World, server: FileServer): boolean {
   const group = world.entities.group[server.group];
   if (group === undefined || !isNodeOperational(world, group.owner)) return false;
   const online = listGroupResources(world, group).filter(({ id }) => resourceState(world, id) === 'Online');
   return (
     online.some(({ resourceType, ailment }) => resourceType === 'File Server' && ailment?.kind !== 'hung') &&
+    online.some(({ parameters }) => sameName(parameters.networkName ?? '', server.name)) &&
     online.some((resource) => isAddressReachableByUsers(world, resource, group.owner))
   );
 }

@@ -82,14 +82,14 @@ const WRONG_SUBNET = "is not on any of the cluster's public networks";
 const WRONG_PASSWORD = 'The password is incorrect.';
 const ONLY_ONE = 'The cluster can have only one resource of this type.';
 const AUTOMATIC = 'The System Attendant creates resources of this type automatically.';
-const NO_DISK = 'A required dependency (Physical Disk) is missing.';
+const NO_DISK = 'This resource must depend on a resource of the type Physical Disk.';
 const ATTENDANT = 'Microsoft Exchange System Attendant';
 
 const BAD_NAMES = [
   ['', EMPTY],
   [' ', EMPTY],
-  ['A*', INVALID],
-  ['x'.repeat(101), TOO_LONG],
+  ['A"', INVALID],
+  ['x'.repeat(256), TOO_LONG],
 ] as const;
 const BAD_NETBIOS_NAMES = [
   ['', EMPTY],
@@ -226,7 +226,11 @@ it('Cluster Application', () => {
   );
   expectError('resourceName', resource({ resource: '' }), EMPTY);
   expectError('resourceName', resource({ resource: 'POST Network Name' }), TAKEN);
-  expectError('dependencies', resource({}), 'A required dependency (Network Name) is missing.');
+  expectError(
+    'dependencies',
+    resource({}),
+    'This resource must depend on a resource of the type Network Name.',
+  );
   expectError('dependencies', resource({ dependsOn: ['POST Network Name'] }), NO_DISK);
   for (const [dataDirectory, message] of [
     ['C:\\Exchsrvr', 'must be on a disk in this group'],

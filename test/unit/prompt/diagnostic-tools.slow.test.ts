@@ -278,7 +278,7 @@ const exemptions = {
   ],
   'changes the system instead of diagnosing it': [
     ...['dcpromo', 'dsadd', 'dsmod', 'dsrm', 'iisreset', 'taskkill'],
-    ...['copy', 'del', 'md', 'move', 'ren'],
+    ...['copy', 'del', 'md', 'move', 'ren', 'xcopy'],
     ...['convert', 'net stop', 'ntbackup', 'sc config', 'sc start', 'sc stop', 'setup', 'shutdown'],
   ],
   'displays only the settings that the user has made': ['iscsicli', 'reg', 'setspn'],

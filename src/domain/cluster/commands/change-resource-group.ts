@@ -2,7 +2,9 @@ import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getGenerationRules } from '../../core/generation.ts';
-import type { ResourceId } from '../../core/ids.ts';
+import type { GroupId, ResourceId } from '../../core/ids.ts';
+import { rows } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findWitnessResource } from '../dynamic-quorum/state.ts';
 import { listDirectDependents } from '../resources/resources.ts';
@@ -71,6 +73,17 @@ function checkOwners(world: World, resource: Resource, target: Group): CheckResu
   );
 }
 
+/** Users reach a server through its resources, so its record follows the resource that provides it (CM-30). */
+function moveService(tx: Tx, { resourceType, group: source }: Resource, group: GroupId): void {
+  if (resourceType === 'Microsoft Exchange System Attendant')
+    for (const evs of rows(tx.world, 'evs')) if (evs.group === source) tx.patch('evs', evs.id, { group });
+  const fileServers = tx.world.cluster?.fileServers;
+  if (resourceType === 'File Server' && fileServers !== undefined)
+    tx.patchCluster({
+      fileServers: fileServers.map((one) => (one.group === source ? { ...one, group } : one)),
+    });
+}
+
 /** Moves a resource and its dependency tree to another group (U-11, E-28). */
 export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
   type: 'changeResourceGroup',
@@ -115,7 +128,10 @@ export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
   execute(tx, { resource, group }) {
     const { id: target, keptOffline } = getGroupByName(tx.world, group);
     const linked = listDependencyTree(tx.world, getResourceByName(tx.world, resource).id);
-    for (const id of linked) tx.patch('resource', id, { group: target });
+    for (const id of linked) {
+      moveService(tx, tx.get('resource', id), target);
+      tx.patch('resource', id, { group: target });
+    }
     // The moved resources keep running, so the target group is no longer kept offline (G-11).
     if (keptOffline === true && linked.some((id) => resourceState(tx.world, id) !== 'Offline'))
       tx.patch('group', target, { keptOffline: false });

@@ -6,6 +6,7 @@ import { isCoreResource } from '../resources/core-resources.ts';
 import type { ResourceDll } from '../resources/resource-dll.ts';
 import { findResourceBlockingDeletion, removeWithDependents } from '../resources/resource-removal.ts';
 import { listDirectDependents } from '../resources/resources.ts';
+import { isResourceStopped } from '../states.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface DeleteResource {
@@ -20,7 +21,7 @@ export interface DeleteResource {
 
 function checkDeletion(world: World, { resource, withDependents = true }: DeleteResource): CheckResult {
   const row = getResourceByName(world, resource);
-  const running = findResourceBlockingDeletion(world, row);
+  const running = isResourceStopped(world, row.id) ? findResourceBlockingDeletion(world, row) : row;
   const dependents = withDependents ? [] : listDirectDependents(world, row.id).map(({ name }) => name);
   return (
     rejectIf(isCoreResource(world, row), 'resource.isCore', { resource }) ??

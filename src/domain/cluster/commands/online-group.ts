@@ -1,15 +1,41 @@
 import { groupChartId } from '../../core/charts.ts';
-import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { ERROR_SUCCESS } from '../../core/protocol.ts';
+import type { World } from '../../core/world.ts';
 import { persistentStatePatch } from '../groups/persistent-state.ts';
 import { listGroupResources } from '../resources/resources.ts';
-import { groupState, isGroupBusy } from '../states.ts';
-import { checkClusterReachable, checkGroupExists, checkOwnerIsUp, getGroupByName } from './cluster-checks.ts';
+import { groupState, isGroupBusy, resourceState } from '../states.ts';
+import type { Group } from '../world.ts';
+import {
+  checkClusterReachable,
+  checkGroupExists,
+  checkOwnerIsUp,
+  getGroupByName,
+  unlessExempt,
+} from './cluster-checks.ts';
 
 export interface OnlineGroup {
   readonly type: 'onlineGroup';
   readonly group: string;
+}
+
+/** A failed group can still have resources that are stopping, and they would ignore the request (CM-46). */
+function checkResources(world: World, group: Group): CheckResult {
+  const resources = listGroupResources(world, group);
+  const params = { group: group.name, node: world.entities.node[group.owner]?.name ?? '' };
+  return (
+    rejectIf(
+      resources.some(({ id }) => resourceState(world, id) === 'Offline Pending'),
+      'group.busy',
+      { group: group.name },
+    ) ??
+    rejectIf(
+      resources.some(({ possibleOwners }) => !possibleOwners.includes(group.owner)),
+      'owner.notPossible',
+      params,
+    )
+  );
 }
 
 /** Brings every resource of the group online, dependencies first (R-20, U-16). */
@@ -32,6 +58,7 @@ export const onlineGroup: CommandSpec<OnlineGroup> = {
         return rejectIf(changing, 'group.busy', { group }); // U-16
       },
       () => checkOwnerIsUp(world, getGroupByName(world, group)),
+      () => unlessExempt(world, checkResources(world, getGroupByName(world, group))),
     ]),
   errorCodes: {
     'resource.alreadyOnline': ERROR_SUCCESS,

@@ -1,4 +1,4 @@
-import { sameSubnet } from '../../core/addresses.ts';
+import { isUsableHostAddress, sameSubnet } from '../../core/addresses.ts';
 import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { findNetworkByName } from '../../core/tables.ts';
@@ -38,6 +38,11 @@ export function checkAddressParameters(
       address: address ?? '',
     }) ??
     rejectIf(mask !== undefined && !isValidMask(mask), 'mask.invalid', { mask: mask ?? '' }) ??
+    rejectIf(
+      address !== undefined && mask !== undefined && !isUsableHostAddress(address, mask),
+      'address.invalid',
+      { address: address ?? '' },
+    ) ??
     rejectIf(networkName !== undefined && network === undefined, 'network.unknown', {
       network: networkName ?? '',
     }) ??

@@ -12,7 +12,7 @@ import { listClusterNodes } from '../../windows/computers.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { registerFileServer } from '../file-servers.ts';
 import { addAccessPoint, checkAccessPoint } from './access-point.ts';
-import { checkDiskAvailable, getStorageGroup, reassignDisk } from './cluster-disks.ts';
+import { checkDiskUnused, getStorageGroup, reassignDisk } from './cluster-disks.ts';
 
 export interface AddFileServerRole {
   readonly type: 'addFileServerRole';
@@ -52,7 +52,7 @@ export const addFileServerRole: CommandSpec<AddFileServerRole> = {
           'name.taken',
           { name },
         ),
-      ...disks.map((disk) => () => checkDiskAvailable(world, disk)),
+      ...disks.map((disk) => () => checkDiskUnused(world, disk)),
       () => checkAccessPoint(world, assertDefined(findFirstOwner(world)), { name, address }),
     ]),
   execute(tx, { group: name, address, disks }) {

@@ -1,3 +1,4 @@
+import { listDependencyTree } from '../../cluster/commands/change-resource-group.ts';
 import { checkResourceExists } from '../../cluster/commands/cluster-checks.ts';
 import { getDynamicQuorum } from '../../cluster/dynamic-quorum/state.ts';
 import { isGroupBusy } from '../../cluster/states.ts';
@@ -27,6 +28,13 @@ export function checkDiskAvailable(world: World, resource: string): CheckResult 
     rejectIf(!isAvailable, 'disk.notAvailable', { resource }) ??
     checkGroupIdle(world, storage)
   );
+}
+
+/** Requires an available disk that can change groups alone, because a dependency cannot cross groups. */
+export function checkDiskUnused(world: World, resource: string): CheckResult {
+  const id = findResourceByName(world, resource)?.id;
+  const isLinked = id !== undefined && listDependencyTree(world, id).length > 1;
+  return checkDiskAvailable(world, resource) ?? rejectIf(isLinked, 'disk.hasDependencies', { resource });
 }
 
 /** Puts a disk resource into another group. If that group has a different owner, the disk is remounted there. */
