@@ -142,7 +142,11 @@ cases:
     cites: [V-15]
     given: { nodes: [A, B] }
     steps:
-      - refused: { step: { run: 'cluster res "Cluster IP Address" /priv Address=10.1.255.255' }, code: address.invalid }
+      - refused:
+          {
+            step: { run: 'cluster res "Cluster IP Address" /priv Address=10.1.255.255' },
+            code: address.invalid,
+          }
 
   - id: CM-46-a-failed-group-that-is-still-stopping-rejects-a-start
     cites: [CM-46]

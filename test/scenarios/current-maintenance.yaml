@@ -179,7 +179,12 @@ cases:
 
   - id: WS-87-a-new-role-takes-over-the-users-of-a-deleted-one
     cites: [WS-87]
-    given: { nodes: [A, B], quorum: { kind: dynamic, witness: share }, fileServers: [{ name: FS1, owner: A, users: 80 }] }
+    given:
+      {
+        nodes: [A, B],
+        quorum: { kind: dynamic, witness: share },
+        fileServers: [{ name: FS1, owner: A, users: 80 }],
+      }
     steps:
       - run: Remove-ClusterGroup FS1 -RemoveResources -Force
       - wait: 2m
@@ -189,7 +194,12 @@ cases:
 
   - id: WS-87-a-role-keeps-its-users-and-its-disk-in-another-group
     cites: [WS-87, R-21]
-    given: &role { nodes: [A, B], quorum: { kind: dynamic, witness: share }, fileServers: [{ name: FS1, owner: A }] }
+    given:
+      &role {
+        nodes: [A, B],
+        quorum: { kind: dynamic, witness: share },
+        fileServers: [{ name: FS1, owner: A }],
+      }
     steps:
       - run: Move-ClusterGroup 'Available Storage' A; Move-ClusterResource 'Disk (FS1)' -Group 'Available Storage'
       - always: { for: 10m, expect: { lostUserMinutes: { evs: FS1 }, is: 0 } }

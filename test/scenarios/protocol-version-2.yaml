@@ -34,7 +34,7 @@ cases:
     cites: [CM-4]
     given: *plain
     steps:
-      - run: 'cluster restype Tape /create /dll:tape.dll'
+      - run: "cluster restype Tape /create /dll:tape.dll"
       - refused: { step: { run: 'cluster res T1 /create /group:G1 /type:"Tape"' } }
 
   - id: CM-5-v2-renaming-a-resource
@@ -47,7 +47,7 @@ cases:
     cites: [CM-6]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster res R3 /delete' }, code: 5019 }
+      - refused: { step: { run: "cluster res R3 /delete" }, code: 5019 }
 
   - id: CM-7-v2-deleting-a-core-resource
     cites: [CM-7]
@@ -63,9 +63,9 @@ cases:
     steps:
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - refused: { step: { run: 'cluster res R1 /delete' }, code: 5001 }
-      - run: 'cluster res R2 /delete'
-      - run: 'cluster res R1 /delete'
+      - refused: { step: { run: "cluster res R1 /delete" }, code: 5001 }
+      - run: "cluster res R2 /delete"
+      - run: "cluster res R1 /delete"
 
   - id: CM-9-v2-deleting-a-failed-resource
     cites: [CM-9]
@@ -73,7 +73,7 @@ cases:
     steps:
       - fail: R3
       - within: { time: 1m, expect: { resource: R3, state: Failed } }
-      - run: 'cluster res R3 /delete'
+      - run: "cluster res R3 /delete"
       - expect: { group: G1, state: Online }
 
   - id: CM-10-v2-pending-states
@@ -100,14 +100,14 @@ cases:
     given: *plain
     steps:
       - set: { resource: R1, restart: false }
-      - run: 'cluster res R1 /fail'
+      - run: "cluster res R1 /fail"
       - within: { time: 1m, expect: { resource: R2, state: Offline } }
 
   - id: CM-12-v2-recovery-from-an-initiated-failure
     cites: [CM-12]
     given: *plain
     steps:
-      - run: 'cluster res R2 /fail'
+      - run: "cluster res R2 /fail"
       - within: { time: 1m, expect: { event: 1069, about: R2 } }
       - within: { time: 1m, expect: { resource: R2, state: Online } }
 
@@ -117,10 +117,10 @@ cases:
     steps:
       - offline: { resource: Slow }
       - within: { time: 1m, expect: { resource: Slow, state: Offline } }
-      - refused: { step: { run: 'cluster res Slow /fail' }, code: 5084 }
+      - refused: { step: { run: "cluster res Slow /fail" }, code: 5084 }
       - online: { resource: Slow }
       - wait: 5s
-      - refused: { step: { run: 'cluster res Slow /fail' }, code: 5084 }
+      - refused: { step: { run: "cluster res Slow /fail" }, code: 5084 }
 
   - id: CM-14-v2-starting-providers-first
     cites: [CM-14]
@@ -128,7 +128,7 @@ cases:
     steps:
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - run: 'cluster res R2 /online'
+      - run: "cluster res R2 /online"
       - within: { time: 1m, expect: { resource: R2, state: Online } }
       - expect: { resource: R1, state: Online }
       - expect: { resource: R3, state: Offline }
@@ -137,7 +137,7 @@ cases:
     cites: [CM-15]
     given: *plain
     steps:
-      - run: 'cluster res R1 /online'
+      - run: "cluster res R1 /online"
       - always: { for: 2m, expect: { resource: R1, state: Online } }
 
   - id: CM-16-v2-requests-for-a-pending-resource
@@ -148,8 +148,8 @@ cases:
       - within: { time: 1m, expect: { resource: Slow, state: Offline } }
       - online: { resource: Slow }
       - wait: 5s
-      - refused: { step: { run: 'cluster res Slow /online' }, code: 5023 }
-      - refused: { step: { run: 'cluster res Slow /offline' }, code: 5023 }
+      - refused: { step: { run: "cluster res Slow /online" }, code: 5023 }
+      - refused: { step: { run: "cluster res Slow /offline" }, code: 5023 }
 
   - id: CM-17-v2-starting-a-resource-on-a-paused-node
     cites: [CM-17]
@@ -158,7 +158,7 @@ cases:
       - offline: { resource: R3 }
       - within: { time: 1m, expect: { resource: R3, state: Offline } }
       - pause: A
-      - refused: { step: { run: 'cluster res R3 /online' }, code: 70 }
+      - refused: { step: { run: "cluster res R3 /online" }, code: 70 }
 
   - id: CM-18-v2-stopping-an-offline-resource
     cites: [CM-18]
@@ -167,8 +167,8 @@ cases:
       - set: { resource: R1, restart: false }
       - fail: R1
       - within: { time: 1m, expect: { resource: R2, state: Offline } }
-      - run: 'cluster res R2 /offline'
-      - run: 'cluster res R2 /offline'
+      - run: "cluster res R2 /offline"
+      - run: "cluster res R2 /offline"
       - move: { group: G1, to: B }
       - within: { time: 1m, expect: { resource: R1, state: Online } }
       - always: { for: 2m, expect: { resource: R2, state: Offline } }
@@ -179,7 +179,7 @@ cases:
     steps:
       - fail: R3
       - within: { time: 1m, expect: { resource: R3, state: Failed } }
-      - refused: { step: { run: 'cluster res R3 /offline' }, code: 5038 }
+      - refused: { step: { run: "cluster res R3 /offline" }, code: 5038 }
 
   - id: CM-20-v2-existing-and-missing-dependencies
     cites: [CM-20]
@@ -188,7 +188,7 @@ cases:
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
       - refused: { step: { run: 'cluster res R2 /adddep:"R1"' }, code: 5003 }
-      - refused: { step: { run: 'cluster res R3 /removedep:R1' }, code: 5002 }
+      - refused: { step: { run: "cluster res R3 /removedep:R1" }, code: 5002 }
 
   - id: CM-21-v2-states-in-which-a-dependency-can-be-added
     cites: [CM-21]
@@ -223,43 +223,43 @@ cases:
     steps:
       - offline: { resource: R2 }
       - within: { time: 1m, expect: { resource: R2, state: Offline } }
-      - refused: { step: { run: 'cluster res R2 /removedep:R1' }, code: 5023 }
+      - refused: { step: { run: "cluster res R2 /removedep:R1" }, code: 5023 }
       - offline: { resource: R1 }
       - within: { time: 1m, expect: { resource: R1, state: Offline } }
-      - run: 'cluster res R2 /removedep:R1'
-      - refused: { step: { run: 'cluster res R2 /removedep:R1' }, code: 5002 }
+      - run: "cluster res R2 /removedep:R1"
+      - refused: { step: { run: "cluster res R2 /removedep:R1" }, code: 5002 }
 
   - id: CM-25-v2-adding-a-possible-owner-twice
     cites: [CM-25]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster res R1 /addowner:B' }, code: 5010 }
+      - refused: { step: { run: "cluster res R1 /addowner:B" }, code: 5010 }
 
   - id: CM-26-v2-removing-a-node-that-is-not-a-possible-owner
     cites: [CM-26]
     given: *plain
     steps:
-      - run: 'cluster res R1 /removeowner:B'
-      - refused: { step: { run: 'cluster res R1 /removeowner:B' }, code: 5042 }
+      - run: "cluster res R1 /removeowner:B"
+      - refused: { step: { run: "cluster res R1 /removeowner:B" }, code: 5042 }
 
   - id: CM-27-v2-removing-the-current-owner
     cites: [CM-27]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster res R3 /removeowner:A' }, code: 5023 }
+      - refused: { step: { run: "cluster res R3 /removeowner:A" }, code: 5023 }
       - offline: { resource: R3 }
       - within: { time: 1m, expect: { resource: R3, state: Offline } }
-      - refused: { step: { run: 'cluster res R3 /removeowner:A' }, code: 5023 }
+      - refused: { step: { run: "cluster res R3 /removeowner:A" }, code: 5023 }
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - run: 'cluster res R3 /removeowner:A'
+      - run: "cluster res R3 /removeowner:A"
 
   - id: CM-28-v2-moving-a-group-to-a-node-that-is-not-a-possible-owner
     cites: [CM-28]
     given: *plain
     steps:
       - set: { resource: R1, possibleOwners: [A] }
-      - refused: { step: { run: 'cluster group G1 /move:B' }, code: owner.notPossible }
+      - refused: { step: { run: "cluster group G1 /move:B" }, code: owner.notPossible }
 
   - id: CM-29-v2-no-active-possible-owner
     cites: [CM-29]
@@ -276,9 +276,9 @@ cases:
     cites: [CM-30]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster res R2 /moveto:G1' }, code: 183 }
+      - refused: { step: { run: "cluster res R2 /moveto:G1" }, code: 183 }
       - create: { group: { name: G2, owner: A } }
-      - run: 'cluster res R2 /moveto:G2'
+      - run: "cluster res R2 /moveto:G2"
       - move: { group: G2, to: B }
       - within: { time: 1m, expect: { resource: R1, state: Online, owner: B } }
       - expect: { resource: R3, state: Online, owner: A }
@@ -290,13 +290,13 @@ cases:
       - create: { group: { name: G2, owner: B } }
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - refused: { step: { run: 'cluster res R3 /moveto:G2' }, code: 5016 }
+      - refused: { step: { run: "cluster res R3 /moveto:G2" }, code: 5016 }
 
   - id: CM-32-v2-stopping-dependents-first
     cites: [CM-32]
     given: *plain
     steps:
-      - run: 'cluster res R1 /offline'
+      - run: "cluster res R1 /offline"
       - within: { time: 1m, expect: { resource: R1, state: Offline } }
       - expect: { resource: R2, state: Offline }
       - expect: { resource: R3, state: Online }
@@ -311,19 +311,19 @@ cases:
           resources:
             - { name: IP1, type: IP Address }
     steps:
-      - run: 'cluster res IP1 /priv Address=10.1.0.177'
-      - refused: { step: { run: { on: B, line: 'ping 10.1.0.177' } } }
+      - run: "cluster res IP1 /priv Address=10.1.0.177"
+      - refused: { step: { run: { on: B, line: "ping 10.1.0.177" } } }
       - offline: { resource: IP1 }
       - within: { time: 1m, expect: { resource: IP1, state: Offline } }
       - online: { resource: IP1 }
       - within: { time: 1m, expect: { resource: IP1, state: Online } }
-      - run: { on: B, line: 'ping 10.1.0.177' }
+      - run: { on: B, line: "ping 10.1.0.177" }
 
   - id: CM-34-v2-maintenance-mode-of-other-resources
     cites: [CM-34]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster res R1 /maint:on' }, code: 1 }
+      - refused: { step: { run: "cluster res R1 /maint:on" }, code: 1 }
 
   - id: CM-35-v2-end-of-maintenance-mode
     cites: [CM-35]
@@ -335,7 +335,7 @@ cases:
           resources:
             - { name: D1, type: Physical Disk }
     steps:
-      - run: 'cluster res D1 /maint:on'
+      - run: "cluster res D1 /maint:on"
       - move: { group: G1, to: B }
       - within: { time: 1m, expect: { group: G1, state: Online, owner: B } }
       - run: 'cluster res D1 /maint | find "is off"'
@@ -344,8 +344,8 @@ cases:
     cites: [CM-36]
     given: *plain
     steps:
-      - run: 'cluster restype Tape /create /dll:tape.dll'
-      - refused: { step: { run: 'cluster restype tape /create /dll:tape.dll' }, code: 5010 }
+      - run: "cluster restype Tape /create /dll:tape.dll"
+      - refused: { step: { run: "cluster restype tape /create /dll:tape.dll" }, code: 5010 }
 
   - id: CM-37-v2-deleting-a-resource-type-in-use
     cites: [CM-37]
@@ -357,7 +357,7 @@ cases:
     cites: [CM-38]
     given: *plain
     steps:
-      - run: 'cluster restype Tape /create /dll:tape.dll'
+      - run: "cluster restype Tape /create /dll:tape.dll"
       - run: 'cluster restype "Tape" /delete'
       - refused: { step: { run: 'cluster restype "Generic Script" /delete' }, code: 50 }
 
@@ -365,14 +365,14 @@ cases:
     cites: [CM-40]
     given: *plain
     steps:
-      - run: { on: B, line: 'cluster group G2 /create' }
+      - run: { on: B, line: "cluster group G2 /create" }
       - expect: { group: G2, state: Offline, owner: B }
 
   - id: CM-41-v2-unique-group-names
     cites: [CM-41]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster group g1 /create' }, code: 5010 }
+      - refused: { step: { run: "cluster group g1 /create" }, code: 5010 }
 
   - id: CM-42-v2-deleting-a-group-with-resources
     cites: [CM-42]
@@ -413,12 +413,12 @@ cases:
     cites: [CM-46]
     given: *slow
     steps:
-      - run: 'cluster group G1 /online'
+      - run: "cluster group G1 /online"
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
       - online: { group: G1 }
       - wait: 5s
-      - refused: { step: { run: 'cluster group G1 /online' }, code: 5023 }
+      - refused: { step: { run: "cluster group G1 /online" }, code: 5023 }
       - within: { time: 1m, expect: { group: G1, state: Online } }
 
   - id: CM-47-v2-starting-a-group-on-a-paused-node
@@ -428,15 +428,15 @@ cases:
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
       - pause: A
-      - refused: { step: { run: 'cluster group G1 /online' }, code: 70 }
+      - refused: { step: { run: "cluster group G1 /online" }, code: 70 }
 
   - id: CM-48-v2-stopping-a-group
     cites: [CM-48]
     given: *plain
     steps:
-      - run: 'cluster group G1 /offline'
+      - run: "cluster group G1 /offline"
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - run: 'cluster group G1 /offline'
+      - run: "cluster group G1 /offline"
       - move: { group: G1, to: B }
       - within: { time: 1m, expect: { group: G1, owner: B } }
       - always: { for: 2m, expect: { group: G1, state: Offline } }
@@ -449,7 +449,7 @@ cases:
       - set: { group: Cluster Group, antiAffinity: [Web] }
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - run: 'cluster group G1 /online'
+      - run: "cluster group G1 /online"
       - within: { time: 1m, expect: { group: G1, state: Online, owner: A } }
 
   - id: CM-50-v2-moving-a-pending-group
@@ -460,7 +460,7 @@ cases:
       - within: { time: 1m, expect: { resource: Slow, state: Offline } }
       - online: { resource: Slow }
       - wait: 5s
-      - refused: { step: { run: 'cluster group G1 /move' }, code: group.busy }
+      - refused: { step: { run: "cluster group G1 /move" }, code: group.busy }
 
   - id: CM-51-v2-moving-a-group-without-a-target
     cites: [CM-51]
@@ -468,13 +468,13 @@ cases:
     steps:
       - stopService: B
       - within: { time: 1m, expect: { node: B, state: Down } }
-      - refused: { step: { run: 'cluster group G1 /move' }, code: 5005 }
+      - refused: { step: { run: "cluster group G1 /move" }, code: 5005 }
 
   - id: CM-52-v2-moving-a-group-to-its-owner
     cites: [CM-52]
     given: *plain
     steps:
-      - run: 'cluster group G1 /move:A'
+      - run: "cluster group G1 /move:A"
       - always: { for: 2m, expect: { group: G1, state: Online, owner: A } }
 
   - id: CM-53-v2-moving-a-group-to-an-unavailable-node
@@ -482,11 +482,11 @@ cases:
     given: *plain
     steps:
       - pause: B
-      - refused: { step: { run: 'cluster group G1 /move:B' }, code: 70 }
+      - refused: { step: { run: "cluster group G1 /move:B" }, code: 70 }
       - resume: B
       - stopService: B
       - within: { time: 1m, expect: { node: B, state: Down } }
-      - refused: { step: { run: 'cluster group G1 /move:B' }, code: 5005 }
+      - refused: { step: { run: "cluster group G1 /move:B" }, code: 5005 }
 
   - id: CM-54-v2-states-after-a-move
     cites: [CM-54]
@@ -496,7 +496,7 @@ cases:
       - within: { time: 1m, expect: { resource: R3, state: Failed } }
       - offline: { resource: R2 }
       - within: { time: 1m, expect: { resource: R2, state: Offline } }
-      - run: 'cluster group G1 /move:B'
+      - run: "cluster group G1 /move:B"
       - within: { time: 1m, expect: { resource: R3, state: Online, owner: B } }
       - expect: { resource: R2, state: Offline }
 
@@ -512,21 +512,21 @@ cases:
             - { name: R2, dependsOn: [R1] }
             - { name: R3, restart: false }
     steps:
-      - run: 'cluster group G1 /setowners:C,B'
-      - run: 'cluster group G1 /move'
+      - run: "cluster group G1 /setowners:C,B"
+      - run: "cluster group G1 /move"
       - within: { time: 1m, expect: { group: G1, state: Online, owner: C } }
 
   - id: CM-56-v2-pausing-a-node
     cites: [CM-56]
     given: *plain
     steps:
-      - run: 'cluster node A /pause'
-      - run: 'cluster node A /pause'
+      - run: "cluster node A /pause"
+      - run: "cluster node A /pause"
       - expect: { node: A, state: Paused }
       - resume: A
       - stopService: B
       - within: { time: 1m, expect: { node: B, state: Down } }
-      - refused: { step: { run: 'cluster node B /pause' }, code: 5050 }
+      - refused: { step: { run: "cluster node B /pause" }, code: 5050 }
 
   - id: CM-57-v2-failover-to-a-paused-node
     cites: [CM-57]
@@ -536,7 +536,7 @@ cases:
       - fault: { kind: power, node: A }
       - within: { time: 2m, expect: { group: G1, state: Offline, owner: B } }
       - always: { for: 2m, expect: { group: G1, state: Offline, owner: B } }
-      - run: { on: B, line: 'cluster node B /resume' }
+      - run: { on: B, line: "cluster node B /resume" }
       - within: { time: 1m, expect: { group: G1, state: Online, owner: B } }
 
   - id: CM-58-v2-resuming-a-node
@@ -544,23 +544,23 @@ cases:
     given: *plain
     steps:
       - pause: B
-      - run: 'cluster node B /resume'
-      - run: 'cluster group G1 /move:B'
+      - run: "cluster node B /resume"
+      - run: "cluster group G1 /move:B"
       - within: { time: 1m, expect: { group: G1, state: Online, owner: B } }
 
   - id: CM-61-v2-evicting-a-node
     cites: [CM-61]
     given: *three
     steps:
-      - run: { on: B, line: 'cluster node A /evict' }
+      - run: { on: B, line: "cluster node A /evict" }
       - within: { time: 3m, expect: { group: G1, state: Online, ownerNot: A } }
       - within: { time: 3m, expect: { group: Cluster Group, state: Online, ownerNot: A } }
       - move: { group: G1, to: B }
       - wait: 1m
       - stopService: C
       - within: { time: 1m, expect: { node: C, state: Down } }
-      - run: { on: B, line: 'cluster node C /evict' }
-      - refused: { step: { run: { on: B, line: 'cluster node C /pause' } }, code: 5042 }
+      - run: { on: B, line: "cluster node C /evict" }
+      - refused: { step: { run: { on: B, line: "cluster node C /pause" } }, code: 5042 }
       - always: { for: 2m, expect: { group: G1, state: Online, owner: B } }
 
   - id: CM-62-v2-references-to-an-evicted-node
@@ -570,7 +570,7 @@ cases:
       - set: { group: G1, preferredOwners: [C] }
       - stopService: C
       - within: { time: 1m, expect: { node: C, state: Down } }
-      - run: 'cluster node C /evict'
+      - run: "cluster node C /evict"
       - add: C
       - within: { time: 10m, expect: { node: C, state: Up } }
       - run: { line: 'cluster group G1 /listowners | findstr /x /r "C.*" || echo none', prints: none }
@@ -579,20 +579,20 @@ cases:
     cites: [CM-63]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster /rename:SIXTEEN-LETTERS1' }, code: 1743 }
-      - refused: { step: { run: 'cluster /rename:B' }, code: 52 }
+      - refused: { step: { run: "cluster /rename:SIXTEEN-LETTERS1" }, code: 1743 }
+      - refused: { step: { run: "cluster /rename:B" }, code: 52 }
 
   - id: CM-64-v2-renaming-a-running-cluster
     cites: [CM-64]
     given: *plain
     steps:
-      - run: 'cluster /rename:NEW'
-      - refused: { step: { run: { on: B, line: 'ping NEW' } } }
+      - run: "cluster /rename:NEW"
+      - refused: { step: { run: { on: B, line: "ping NEW" } } }
       - offline: { resource: Cluster Name }
       - within: { time: 1m, expect: { resource: Cluster Name, state: Offline } }
       - online: { resource: Cluster Name }
       - within: { time: 1m, expect: { resource: Cluster Name, state: Online } }
-      - run: { on: B, line: 'ping NEW' }
+      - run: { on: B, line: "ping NEW" }
 
   - id: CM-65-v2-state-of-a-new-quorum-resource
     cites: [CM-65]
@@ -600,20 +600,20 @@ cases:
     steps:
       - offline: { resource: D1 }
       - within: { time: 1m, expect: { resource: D1, state: Offline } }
-      - refused: { step: { run: 'cluster /quorum:D1' }, code: 5004 }
+      - refused: { step: { run: "cluster /quorum:D1" }, code: 5004 }
 
   - id: CM-66-v2-class-of-the-quorum-resource
     cites: [CM-66]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster /quorum:R1' }, code: 5025 }
+      - refused: { step: { run: "cluster /quorum:R1" }, code: 5025 }
 
   - id: CM-67-v2-quorum-disk-in-maintenance-mode
     cites: [CM-67]
     given: *disk
     steps:
-      - run: 'cluster res D1 /maint:on'
-      - refused: { step: { run: 'cluster /quorum:D1' }, code: 5048 }
+      - run: "cluster res D1 /maint:on"
+      - refused: { step: { run: "cluster /quorum:D1" }, code: 5048 }
 
   - id: CM-68-v2-quorum-disk-with-dependents
     cites: [CM-68]
@@ -621,30 +621,30 @@ cases:
     steps:
       - run: 'cluster res R9 /create /group:G1 /type:"Generic Application"'
       - run: 'cluster res R9 /adddep:"D1"'
-      - refused: { step: { run: 'cluster /quorum:D1' }, code: 5069 }
+      - refused: { step: { run: "cluster /quorum:D1" }, code: 5069 }
 
   - id: CM-69-v2-default-size-of-the-quorum-log
     cites: [CM-69]
     given: *plain
     steps:
-      - run: 'cluster /quorum /maxlogsize:64'
-      - run: 'cluster /quorum /maxlogsize:0'
+      - run: "cluster /quorum /maxlogsize:64"
+      - run: "cluster /quorum /maxlogsize:0"
       - run: 'cluster /quorum | find "4194304"'
 
   - id: CM-70-v2-renaming-a-network
     cites: [CM-70]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster network private /rename:public' }, code: 5010 }
+      - refused: { step: { run: "cluster network private /rename:public" }, code: 5010 }
 
   - id: CM-71-v2-network-priority
     cites: [CM-71]
     given: *plain
     steps:
-      - refused: { step: { run: 'cluster /setnetpri:private' }, code: 87 }
+      - refused: { step: { run: "cluster /setnetpri:private" }, code: 87 }
       - set: { network: public, role: client }
-      - refused: { step: { run: 'cluster /setnetpri:private,public' }, code: 87 }
-      - run: 'cluster /setnetpri:private'
+      - refused: { step: { run: "cluster /setnetpri:private,public" }, code: 87 }
+      - run: "cluster /setnetpri:private"
 
   - id: CM-72-v2-persistent-state-of-a-failed-resource
     cites: [CM-72]
@@ -652,7 +652,7 @@ cases:
     steps:
       - fail: R3
       - within: { time: 1m, expect: { resource: R3, state: Failed } }
-      - run: 'cluster res R3 /offline || echo failed'
+      - run: "cluster res R3 /offline || echo failed"
       - move: { group: G1, to: B }
       - within: { time: 1m, expect: { resource: R3, state: Online } }
 
@@ -662,8 +662,8 @@ cases:
     steps:
       - stopService: B
       - within: { time: 1m, expect: { node: B, state: Down } }
-      - refused: { step: { run: 'cluster /changepassword:N3w-pass!,Heart-8eat' }, code: 5037 }
-      - run: 'cluster /changepassword:N3w-pass!,Heart-8eat /force'
+      - refused: { step: { run: "cluster /changepassword:N3w-pass!,Heart-8eat" }, code: 5037 }
+      - run: "cluster /changepassword:N3w-pass!,Heart-8eat /force"
 
   - id: CM-75-v2-possible-owners-of-the-quorum-resource
     cites: [CM-75]
@@ -679,8 +679,8 @@ cases:
     steps:
       - offline: { group: G1 }
       - within: { time: 1m, expect: { group: G1, state: Offline } }
-      - run: 'cluster res R3 /removeowner:B'
-      - refused: { step: { run: 'cluster res R3 /removeowner:A' }, code: 87 }
+      - run: "cluster res R3 /removeowner:B"
+      - refused: { step: { run: "cluster res R3 /removeowner:A" }, code: 87 }
 
   - id: CM-77-v2-required-dependencies
     cites: [CM-77]
@@ -688,7 +688,11 @@ cases:
     steps:
       - offline: { resource: Cluster IP Address }
       - within: { time: 1m, expect: { resource: Cluster IP Address, state: Offline } }
-      - refused: { step: { run: 'cluster res "Cluster Name" /removedep:"Cluster IP Address"' }, code: resource.dependencyMissing }
+      - refused:
+          {
+            step: { run: 'cluster res "Cluster Name" /removedep:"Cluster IP Address"' },
+            code: resource.dependencyMissing,
+          }
 
   - id: CM-78-v2-regrouping-the-quorum-resource
     cites: [CM-78]
