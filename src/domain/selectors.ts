@@ -59,7 +59,7 @@ export {
   segmentHasUplink,
 } from './hardware/devices.ts';
 export { getDiskSignature, getExpectedSignature, isSignatureRecognized } from './hardware/disk-signatures.ts';
-export { findTargetDevice } from './hardware/faults.ts';
+export { findTargetDevice, isBuildingWithoutPower } from './hardware/faults.ts';
 export { serversOnLoop } from './hardware/fibre-channel-loops.ts';
 export { listCurrentArrays } from './hardware/mirrors.ts';
 export { getScsiPortStatus, listFreeRackPositions, type ScsiPortStatus } from './hardware/parts.ts';

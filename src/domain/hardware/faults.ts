@@ -125,6 +125,12 @@ const listBuildingFeeds = (world: World): readonly Device[] =>
       world.sites === undefined && uplink && (deviceKind === 'powerFeed' || deviceKind === 'powerStrip'),
   );
 
+/** Whether the whole building has lost utility power. */
+export function isBuildingWithoutPower(world: World): boolean {
+  const feeds = listBuildingFeeds(world);
+  return feeds.length > 0 && feeds.every(({ siteDown }) => siteDown === true);
+}
+
 /** Lists the feed that has this name, or all feeds if the fault has no particular target. */
 function listTargetFeeds(world: World, hit: string): readonly Device[] {
   const device = findDeviceByName(world, hit);

@@ -59,6 +59,7 @@ export {
   OFFICE_DESKS,
   type OfficeLayout,
   type OfficeView,
+  sampleDesks,
 } from './office-layout.ts';
 export { findPlaceAt, getPlaceArea, listPlaceAreas } from './places.ts';
 export type {

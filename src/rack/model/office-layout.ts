@@ -2,13 +2,15 @@ import type { RectMm } from './anchor-types.ts';
 import type { Size } from './geometry.ts';
 
 /** What the people at a desk are doing. A `calling` user has a frozen screen too. */
-export type DeskState = 'working' | 'frozen' | 'calling' | 'relieved';
+export type DeskState = 'working' | 'frozen' | 'calling' | 'relieved' | 'empty';
 
 /** The users' office, which shows how many of them are affected, but never why. */
 export interface OfficeView {
   readonly title: string;
   /** From the top floor down. */
   readonly desks: readonly DeskState[];
+  /** Whether the building has lost power. */
+  readonly isDark: boolean;
   /** The mail that is waiting for delivery. `fill` ranges from 0 to 1. */
   readonly mail: { readonly caption: string; readonly fill: number } | null;
 }
@@ -16,9 +18,12 @@ export interface OfficeView {
 /** The office's position on the canvas, in CSS pixels. */
 export interface OfficeLayout {
   readonly area: RectMm;
+  /** The part of the canvas that remains for the racks. */
+  readonly room: Size;
   readonly floors: readonly RectMm[];
   readonly desks: readonly RectMm[];
-  readonly mail: RectMm;
+  /** Null for a single row of desks, which has no title either. */
+  readonly mail: RectMm | null;
 }
 
 export const OFFICE_DESKS = 18;
@@ -29,20 +34,50 @@ const HEADER = 28;
 const MAIL_HEIGHT = 92;
 const GAP = 6;
 const MIN_HEIGHT = 400;
-/** The office appears only if the racks keep this share of the size that they would have without it. */
+const ROW = { height: 58, deskWidth: 54, minSpace: 240 };
+/** Outside an outage, the office appears only if the racks keep this share of the size that they would have without it. */
 const MIN_RACK_SCALE = 0.85;
 
 const getZoom = (space: Size, frame: Size): number =>
   Math.min(space.width / frame.width, space.height / frame.height);
 
-/** Puts the office at the right of `space`, or returns null if the equipment in `frame` needs that room. */
-export function layoutOffice(space: Size, frame: Size): OfficeLayout | null {
+const leavesEnough = (room: Size, space: Size, frame: Size): boolean =>
+  getZoom(room, frame) >= MIN_RACK_SCALE * getZoom(space, frame);
+
+/**
+ * Puts the office at the right of `space`, or else in one row below the racks. Returns null if the equipment in
+ * `frame` needs that room, unless `isUrgent` says that users are affected.
+ */
+export function layoutOffice(space: Size, frame: Size, isUrgent = false): OfficeLayout | null {
+  const beside = layoutBuilding(space);
+  if (space.height >= MIN_HEIGHT && leavesEnough(beside.room, space, frame)) return beside;
+  const below = layoutRow(space);
+  return space.height >= ROW.minSpace && (isUrgent || leavesEnough(below.room, space, frame)) ? below : null;
+}
+
+function layoutRow({ width, height }: Size): OfficeLayout {
+  const y = height - ROW.height;
+  const floor = { x: GAP, y: y + GAP / 2, width: width - 2 * GAP, height: ROW.height - GAP };
+  const count = Math.max(1, Math.min(OFFICE_DESKS, Math.floor(floor.width / ROW.deskWidth)));
+  const pitch = floor.width / count;
+  return {
+    area: { x: 0, y, width, height: ROW.height },
+    room: { width, height: y },
+    floors: [floor],
+    desks: Array.from({ length: count }, (_, index) => ({ ...floor, x: GAP + index * pitch, width: pitch })),
+    mail: null,
+  };
+}
+
+/** Selects evenly spaced desks, including the first and the last, so that fewer desks show the same shares. */
+export const sampleDesks = (desks: readonly DeskState[], count: number): readonly DeskState[] =>
+  Array.from(
+    { length: count },
+    (_, index) => desks[Math.round((index * (desks.length - 1)) / Math.max(1, count - 1))] ?? 'empty',
+  );
+
+function layoutBuilding(space: Size): OfficeLayout {
   const x = space.width - WIDTH;
-  if (
-    space.height < MIN_HEIGHT ||
-    getZoom({ ...space, width: x }, frame) < MIN_RACK_SCALE * getZoom(space, frame)
-  )
-    return null;
   const floorCount = OFFICE_DESKS / DESKS_PER_ROW / ROWS_PER_FLOOR;
   const pitch = Math.min(150, Math.floor((space.height - HEADER - MAIL_HEIGHT) / floorCount));
   const floors = Array.from({ length: floorCount }, (_, index) => ({
@@ -60,6 +95,7 @@ export function layoutOffice(space: Size, frame: Size): OfficeLayout | null {
   );
   return {
     area: { x, y: 0, width: WIDTH, height: space.height },
+    room: { width: x, height: space.height },
     floors,
     desks,
     mail: { x: x + GAP, y: HEADER + floorCount * pitch, width: WIDTH - 2 * GAP, height: MAIL_HEIGHT - GAP },

@@ -53,9 +53,10 @@ export class HudView {
 
   /** Lays out the office in the space that `show` has left. Returns the size that remains for the racks. */
   showOffice(office: OfficeView | null, space: Size, frame: Size, isAnimated: boolean): Size {
-    this.office = office && layoutOffice(space, frame);
+    const isUrgent = office?.desks.some((desk) => desk !== 'working' && desk !== 'empty');
+    this.office = office && layoutOffice(space, frame, isUrgent);
     this.#officeLayer.set(office && this.office ? listOfficeSprites(office, this.office) : [], isAnimated);
-    return { ...space, width: this.office?.area.x ?? space.width };
+    return this.office?.room ?? space;
   }
 
   /** Takes effect with the next `show`. */

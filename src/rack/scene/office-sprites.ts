@@ -1,4 +1,11 @@
-import { type DeskState, inflateRect, type OfficeLayout, type OfficeView, type RectMm } from '#rack/model';
+import {
+  type DeskState,
+  inflateRect,
+  type OfficeLayout,
+  type OfficeView,
+  type RectMm,
+  sampleDesks,
+} from '#rack/model';
 import { SANS_FONT } from './colors.ts';
 import { DEPTH } from './depths.ts';
 import type { Sprite, Transition } from './sprite-layer.ts';
@@ -10,6 +17,7 @@ const HAIR = ['#3b2a20', '#c9a24b', '#1c1c22', '#8a4526', '#b9bec4'];
 const SHIRTS = ['#3d86d6', '#8a63d2', '#d8a62b', '#3aa88a', '#aab4be', '#d66a8a', '#5f8f3e'];
 const ALARM = '#ff8078';
 const screens: Readonly<Record<DeskState, string>> = {
+  empty: '#10161b',
   working: '#3f9bff',
   frozen: '#4a1518',
   calling: '#4a1518',
@@ -33,21 +41,22 @@ function stroke(context: Context, path: string, color: string, width: number): v
   context.stroke(new Path2D(path));
 }
 
-const arms: Readonly<Record<DeskState, string>> = {
+type Mood = Exclude<DeskState, 'empty'>;
+
+const arms: Readonly<Record<Mood, string>> = {
   working: 'M16 29l4 6h6',
   frozen: 'M17 29l5-5-4-7M7 29l-5-5 4-7',
   calling: 'M17 29l4-3-2-5',
   relieved: 'M17 28l5-15M7 28L2 13',
 };
-const mouths: Readonly<Record<DeskState, string>> = {
+const mouths: Readonly<Record<Mood, string>> = {
   working: 'M12 21h3',
   frozen: 'M10 22q2-2 4 0',
   calling: 'M10 22q2-2 4 0',
   relieved: 'M9.5 20q2.5 3 5 0',
 };
 
-function paintDesk(context: Context, state: DeskState, person: number): void {
-  const isDown = state === 'frozen' || state === 'calling';
+function paintPerson(context: Context, state: Mood, person: number): void {
   fillBox(context, { x: 5, y: 25, width: 14, height: 14 }, pick(SHIRTS, person), 4);
   stroke(context, arms[state], pick(SHIRTS, person), 3.5);
   fillBox(context, { x: 5.5, y: 10, width: 13, height: 11 }, pick(HAIR, person), 6);
@@ -58,12 +67,22 @@ function paintDesk(context: Context, state: DeskState, person: number): void {
     '#2a1c16',
     1.3,
   );
+}
+
+function paintDesk(context: Context, state: DeskState, person: number): void {
+  const isDown = state === 'frozen' || state === 'calling';
+  if (state !== 'empty') paintPerson(context, state, person);
   fillBox(context, { x: 1, y: 37, width: 48, height: 3 }, '#7d6a55', 1);
   stroke(context, 'M4 40v4M46 40v4M37 33v4', '#55616c', 2);
-  fillBox(context, { x: 26, y: 17, width: 22, height: 17 }, isDown ? ALARM : '#9fb0bd', 2.5);
+  fillBox(
+    context,
+    { x: 26, y: 17, width: 22, height: 17 },
+    isDown ? ALARM : state === 'empty' ? '#55616c' : '#9fb0bd',
+    2.5,
+  );
   fillBox(context, { x: 27.5, y: 18.5, width: 19, height: 14 }, screens[state], 1.5);
   if (isDown) stroke(context, 'M33.5 22l7 7M40.5 22l-7 7', ALARM, 2);
-  else
+  else if (state !== 'empty')
     stroke(
       context,
       state === 'relieved' ? 'M32 26l3.5 3 6-7' : 'M31 22h12M31 25.5h9M31 29h11',
@@ -99,10 +118,16 @@ function listDeskSprites(state: DeskState, cell: RectMm, person: number): readon
   return [desk, { id: `phone ${person}`, x: x + 26, y: y + 9, depth: DEPTH.label, art: phone, enter: ring }];
 }
 
-function paintBuilding(context: Context, { area, floors }: OfficeLayout, title: string): void {
+function paintBuilding(
+  context: Context,
+  { area, floors, mail }: OfficeLayout,
+  title: string,
+  isDark: boolean,
+): void {
   fillBox(context, inflateRect(area, 1), '#5d6b77');
   fillBox(context, { ...area, x: area.x + 1 }, '#141b22');
-  for (const floor of floors) fillBox(context, floor, '#1f2a34', 5);
+  for (const floor of floors) fillBox(context, floor, isDark ? '#05070a' : '#1f2a34', 5);
+  if (mail === null) return;
   Object.assign(context, { font: `600 13px ${SANS_FONT}`, fillStyle: '#e8f0f5', textBaseline: 'middle' });
   context.fillText(title, area.x + 8, 15, area.width - 12);
 }
@@ -121,7 +146,7 @@ function paintMail(context: Context, { x, y, width, height }: RectMm, caption: s
 
 /** Lists the building, its desks and the waiting mail. Positions are in CSS pixels. */
 export function listOfficeSprites(
-  { title, desks, mail }: OfficeView,
+  { title, desks, mail, isDark }: OfficeView,
   layout: OfficeLayout,
 ): readonly Sprite[] {
   const fixed = (id: string, content: unknown, bounds: RectMm, paint: (context: Context) => void): Sprite => {
@@ -129,13 +154,13 @@ export function listOfficeSprites(
     return { id, x: 0, y: 0, depth, art: { key: JSON.stringify([id, content, bounds]), bounds, paint } };
   };
   const count = Math.ceil((mail?.fill ?? 0) * ENVELOPES.columns * ENVELOPES.rows);
+  const shown = sampleDesks(desks, layout.desks.length);
+  const tray = layout.mail;
   return [
-    fixed('office', title, layout.area, (context) => paintBuilding(context, layout, title)),
-    ...layout.desks.flatMap((cell, index) => listDeskSprites(desks[index] ?? 'working', cell, index)),
-    ...(mail === null
+    fixed('office', [title, isDark], layout.area, (context) => paintBuilding(context, layout, title, isDark)),
+    ...layout.desks.flatMap((cell, index) => listDeskSprites(shown[index] ?? 'empty', cell, index)),
+    ...(mail === null || tray === null
       ? []
-      : [
-          fixed('mail', mail, layout.mail, (context) => paintMail(context, layout.mail, mail.caption, count)),
-        ]),
+      : [fixed('mail', mail, tray, (context) => paintMail(context, tray, mail.caption, count))]),
   ];
 }

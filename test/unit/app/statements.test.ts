@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fullDisclosure } from '#cluster-view';
 import { initI18n, loadTranslations, translate } from '#i18n';
-import { minutes, ms } from '#kernel';
+import { hours, minutes, ms } from '#kernel';
 import { layoutOffice } from '#rack/model';
 import { createSession, explainRisks, getNextStep, listOpenRisks, returnTo } from '#session';
 import { findOutdatedMessages } from '../../../src/app/game/pager/outdated-messages.ts';
@@ -42,7 +42,27 @@ describe('the office', () => {
     expect(buildOfficeView(start('01-first-cluster').world(), fullDisclosure)).toBeNull();
     const space = { width: 920, height: 620 };
     expect(layoutOffice(space, { width: 700, height: 770 })?.desks).toHaveLength(18);
-    expect(layoutOffice(space, { width: 2100, height: 770 })).toBeNull();
+    expect(layoutOffice(space, { width: 2100, height: 770 })).toMatchObject({
+      room: { width: 920 },
+      mail: null,
+    });
+    const [small, frame] = [
+      { width: 380, height: 300 },
+      { width: 700, height: 770 },
+    ];
+    expect(layoutOffice(small, frame)).toBeNull();
+    expect(layoutOffice(small, frame, true)?.desks).toHaveLength(6);
+  });
+
+  it('is nearly empty at night and on Sunday, and still shows an outage', () => {
+    const { session, world } = start('03-one-road-too-few');
+    session.submit({ type: 'holdPowerButton', device: 'NODE1' });
+    const countPeople = (startsAtMs: number) =>
+      buildOfficeView({ ...world(), startsAtMs }, fullDisclosure)?.desks.filter(
+        (desk) => desk === 'frozen' || desk === 'calling',
+      ).length;
+    const [monday, sunday] = [0, hours(6 * 24)];
+    expect([monday + hours(10), monday + hours(3), sunday + hours(10)].map(countPeople)).toEqual([18, 2, 3]);
   });
 });
 

@@ -1,14 +1,18 @@
 import { type Disclosure, projectMail } from '#cluster-view';
 import type { World } from '#domain';
-import { countAllAffectedUsers, countScoredUsers } from '#domain/selectors';
+import { countAllAffectedUsers, countScoredUsers, isBuildingWithoutPower } from '#domain/selectors';
 import { formatNumber, t } from '#i18n';
-import { minutes, seconds } from '#kernel';
+import { DAY_MS, hours, minutes, seconds } from '#kernel';
 import { type DeskState, OFFICE_DESKS, type OfficeView } from '#rack/model';
 import { describeMail } from '../cluster-view/mail-text.ts';
 
 /** The lengths of an outage after which one more user picks up the phone. */
 const CALLS_AFTER_MS = [0, seconds(30), minutes(1), minutes(2), minutes(5), minutes(10), minutes(30)];
 const RELIEF_MS = seconds(45);
+/** The week begins on Monday. */
+const WORKING_DAYS = 5;
+/** The number of people in the office outside working hours. */
+const PRESENT = { night: 2, weekend: 3, fringe: 7 };
 
 /** Any affected user gets a desk, and so does any user who is still served. */
 function toDeskCount(users: number, total: number, desks: number): number {
@@ -39,12 +43,36 @@ function describeQueue(world: World, disclosure: Disclosure) {
   return mail?.state === 'queued' ? describeMail(mail) : null;
 }
 
+/** Returns how many of the desks are in use. Downtime counts all users regardless, because they can work from home. */
+function countPresent({ startsAtMs, now }: World): number {
+  const time = startsAtMs + now;
+  const hour = (time % DAY_MS) / hours(1);
+  const isWeekend = Math.floor(time / DAY_MS) % 7 >= WORKING_DAYS;
+  if (hour < 6 || hour >= 22) return PRESENT.night;
+  if (isWeekend) return PRESENT.weekend;
+  return hour < 8 || hour >= 18 ? PRESENT.fringe : OFFICE_DESKS;
+}
+
+/** Seats the people who are present at evenly spaced desks. */
+function listOfficeDesks(world: World): readonly DeskState[] {
+  const people = listDesks(world, countPresent(world));
+  const desks = Array.from({ length: people.length === 0 ? 0 : OFFICE_DESKS }, (): DeskState => 'empty');
+  for (const [index, state] of people.entries())
+    desks[Math.round((index * (OFFICE_DESKS - 1)) / (people.length - 1))] = state;
+  return desks;
+}
+
 /** Returns the office, or null until a service has users. */
 export function buildOfficeView(world: World, disclosure: Disclosure): OfficeView | null {
-  const desks = listDesks(world, OFFICE_DESKS);
+  const desks = listOfficeDesks(world);
   if (desks.length === 0) return null;
   const queue = describeQueue(world, disclosure);
-  return { title: t('room:office.title'), desks, mail: queue && { caption: queue.text, fill: queue.fill } };
+  return {
+    title: t('room:office.title'),
+    desks,
+    isDark: isBuildingWithoutPower(world),
+    mail: queue && { caption: queue.text, fill: queue.fill },
+  };
 }
 
 /** The office's text alternative. */

@@ -8,6 +8,7 @@ const DESKS = 4;
 const DESK_WIDTH = 26;
 
 const screenMarks: Readonly<Record<DeskState, string>> = {
+  empty: '',
   working: 'M15 11h6M15 14h4',
   frozen: 'M16 10l4 5M20 10l-4 5',
   calling: 'M16 10l4 5M20 10l-4 5M10 5V3q2.5-2 5 0v2',
