@@ -9,7 +9,7 @@ import { DialogBody, DialogCloseActions, ModalDialog } from '../../shell/control
 import { formatKeyName } from '../../shell/key-text.ts';
 import './help-dialog.css';
 
-const figures = ['withoutMail', 'lost', 'availability', 'atRisk'] as const;
+const figures = ['withoutMail', 'lost', 'atRisk'] as const;
 const challengeFigures = ['cost', 'downtime'] as const;
 const challengeKeys = ['test', 'region', 'undo'] as const;
 /** Time has no meaning in a design challenge, so only these single-key shortcuts apply. */

@@ -1,14 +1,8 @@
 import { type ReactNode, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { countAllEmptyMailboxes } from '#cluster-view';
-import { getSlaCreditBand } from '#domain';
-import {
-  availabilityOverHorizon,
-  countAllAffectedUsers,
-  hasMailServiceStarted,
-  lostUserMs,
-} from '#domain/selectors';
-import { formatNumber, formatPercent } from '#i18n';
+import { countAllAffectedUsers, lostUserMs } from '#domain/selectors';
+import { formatNumber } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
@@ -93,42 +87,19 @@ function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: bo
       >
         {formatNumber(affected || empty)}
       </Metric>
-      {can.objectives && <Score session={session} isBrief={isBrief} />}
+      {can.objectives && <Score session={session} />}
       {!isBrief && game.roles.lead && <RisksButton game={game} />}
     </div>
   );
 }
 
-/** Counts the downtime on every frame. Availability is a dash until users have first connected. */
-function Score({ session, isBrief }: { readonly session: Session; readonly isBrief: boolean }) {
+/** Counts the downtime on every frame. */
+function Score({ session }: { readonly session: Session }) {
   const { t } = useTranslation('room');
-  const world = useWorld(session);
-  const availability = availabilityOverHorizon(world, session.level.horizonMs);
-  const band = getSlaCreditBand(availability);
-  const names = { label: t('play.availability'), short: t('play.short.availability') };
   return (
-    <>
-      <Metric label={t('play.lost')} short={t('play.short.lost')} unit={t('play.lostUnit')}>
-        {formatNumber(lostUserMs(world) / USER_MS_PER_MINUTE)}
-      </Metric>
-      {isBrief ? null : hasMailServiceStarted(world) ? (
-        <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
-          {formatPercent(availability)}
-          <span className="top-band" title={t(`play.bandMeaning.${band}`)}>
-            {' '}
-            · {band === 0 ? t('play.noBand') : t('play.band', { band })}
-            <span className="u-hidden"> ({t(`play.bandMeaning.${band}`)})</span>
-          </span>
-        </Metric>
-      ) : (
-        <Metric {...names}>
-          <span aria-hidden="true" title={t('play.notServed')}>
-            –
-          </span>
-          <span className="u-hidden">{t('play.notServed')}</span>
-        </Metric>
-      )}
-    </>
+    <Metric label={t('play.lost')} short={t('play.short.lost')} unit={t('play.lostUnit')}>
+      {formatNumber(lostUserMs(useWorld(session)) / USER_MS_PER_MINUTE)}
+    </Metric>
   );
 }
 

@@ -14,10 +14,10 @@ import { loadConsoles } from '../load-consoles.ts';
 import { formatEntryTime } from './entry-time.ts';
 import './incident.css';
 
-/** The sidebar section with the pinned evidence. Shown only in a case. */
+/** The sidebar section with the pinned evidence. Shown once something is pinned. */
 export function EvidencePanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('incident');
-  if (world.goal.incident === undefined) return null;
+  if ((world.goal.incident?.evidence.length ?? 0) === 0) return null;
   const canRemove = game.can.controls && world.goal.outcome === 'running';
   return (
     <section className="side-part" aria-labelledby="evidence-title">
