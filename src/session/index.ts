@@ -148,7 +148,7 @@ export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
 export { isQuietShift, listOpenRisks, type OpenRisk } from './open-risks.ts';
 export { openSave, resumeSave } from './open-save.ts';
-export { getTimeLimit, isAutomaticRecovery } from './pace/automatic-pace.ts';
+export { getTimeLimit, hasOutage, isAutomaticRecovery, needsOnlyTime } from './pace/automatic-pace.ts';
 export type { PaceStatus } from './pace/pace-machine.ts';
 export { createPacer } from './pace/pacer.ts';
 export type { Pacer, PacerHost } from './pace/pacer-types.ts';

@@ -36,7 +36,7 @@ it.each([...TIGHT_RUNS, ...desktopRuns])(
     await page.getByText('Gold').first().waitFor();
     expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
     // Only the last step, which opens the debrief, needs no reason.
-    expect(steps.slice(0, -1).filter(({ explanation }) => explanation === '')).toEqual([]);
+    expect(steps.slice(0, -1).filter((step) => step.explanation === '' && !step.isNarration)).toEqual([]);
     expect(steps.some(({ isOnRequest }) => isOnRequest)).toBe(
       getBuiltInLevel(id).objectives.some((one) => one.isSolo || one.steps?.some(({ solo }) => solo)),
     );

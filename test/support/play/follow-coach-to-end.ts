@@ -18,6 +18,8 @@ export interface CoachedStep {
   readonly explanation: string;
   /** Whether the step appeared only because the trainee selected "Guide me" in a solo objective. */
   readonly isOnRequest: boolean;
+  /** Whether the clock waits for the step to be read. Such a step is itself an explanation. */
+  readonly isNarration: boolean;
 }
 
 export interface FollowOptions {
@@ -52,7 +54,11 @@ export async function followCoachToEnd(
     const text = JSON.stringify(view.text);
     if (text !== shown) {
       [changedAt, shown] = [Date.now(), text];
-      const step = { ...view.text, isOnRequest: view.objective === soloObjective };
+      const step = {
+        ...view.text,
+        isOnRequest: view.objective === soloObjective,
+        isNarration: view.isNarration,
+      };
       steps.push(step);
       await options.onStep?.(step, steps.length - 1);
     }
@@ -80,7 +86,7 @@ function readCoach(page: Page, asksColleague: boolean) {
     const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? '';
     const boxesOf = (selector: string) => all(selector).map((one) => one.getBoundingClientRect());
     if (all('.coach-bubble').length === 0) return null;
-    const buttons = boxesOf(`${isAsking ? '.coach-ask, ' : ''}.coach-guide`).slice(0, 1);
+    const buttons = boxesOf(`${isAsking ? '.coach-ask, ' : ''}.coach-guide, .coach-continue`).slice(0, 1);
     const points = (buttons.length > 0 ? buttons : boxesOf('.coach-mark')).map((box) => ({
       x: box.x + box.width / 2,
       y: box.y + box.height / 2,
@@ -96,11 +102,12 @@ function readCoach(page: Page, asksColleague: boolean) {
         explanation: textOf('.coach-why'),
       },
       objective: textOf('.goal-title'),
+      isNarration: all('.coach-continue').length > 0,
       isSolo: all('.coach-guide').length > 0,
       // The link to the debrief is highlighted while the medal is still shown.
       isWaiting: all('.coach-bubble[data-shown=true], .top-ended').length === 0,
       // A highlight in the cluster view only shows where to look.
-      points: target?.closest('.cluster-display, [aria-disabled=true]') ? [] : points,
+      points: target?.closest('.cluster-display, .cluster-diagram, [aria-disabled=true]') ? [] : points,
       valueToType: target?.matches('input[type=password], input[type=text], input:not([type])')
         ? textOf('.coach-values > [data-current=true] dd')
         : '',

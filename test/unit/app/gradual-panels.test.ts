@@ -17,13 +17,7 @@ it('adds one panel at a time during the solution, and never removes one', () => 
   const stages = [...listWorlds(run)]
     .map((world, index) => listNeededPanels({ world, hasActed: index > 0, isCoached: true }).join(' '))
     .filter((stage, index, all) => stage !== all[index - 1]);
-  expect(stages).toEqual([
-    '',
-    'objectives',
-    'objectives speed',
-    'objectives speed clusterView',
-    'objectives speed clusterView outage',
-  ]);
+  expect(stages).toEqual(['', 'objectives', 'objectives speed', 'objectives speed outage']);
 });
 
 it('starts with the objectives if the coach is off', () => {

@@ -3,6 +3,8 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { toPlainText } from '#kernel';
 import type { Game } from '../../game/game.ts';
+import { continueLesson, getLessonPause } from '../../game/lesson-pause.ts';
+import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useMessageHost } from '../messages/message.tsx';
 import { dismissMessagesAbove } from '../messages/message-queue.ts';
@@ -12,6 +14,7 @@ import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { AskColleagueButton } from './ask-colleague-button.tsx';
 import { CoachBubble } from './coach-bubble.tsx';
 import { type Guidance, POLL_MS } from './guidance.ts';
+import { holdClockForLesson } from './lesson-clock.ts';
 import { nextGuidance } from './next-guidance.ts';
 import { useNextStep } from './use-next-step.ts';
 import './coach.css';
@@ -28,6 +31,8 @@ const JUMP_KEY = 'F9';
 interface CoachProps {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
+  /** Whether the simple diagram stands in for the cluster view. */
+  readonly isSimple: boolean;
   readonly onView: (view: PlayScreenPaneId) => void;
   readonly onClose: () => void;
 }
@@ -35,14 +40,15 @@ interface CoachProps {
 /** Highlights the next control to use, with a goal, an instruction and a reason. */
 export function Coach(props: CoachProps) {
   const { t, i18n } = useTranslation(['coach', 'room']);
-  const { game, room, onView } = props;
+  const { game, room, onView, isSimple } = props;
   const { language } = i18n;
   const [showsClicks, setShowsClicks] = useState(false);
   const [guidedTask, setGuidedTask] = useState<string | null>(null);
   const read = useCallback(
-    () => nextGuidance(game, room.current, { language, showsClicks, guidedTask }),
-    [game, room, language, showsClicks, guidedTask],
+    () => nextGuidance(game, room.current, { language, showsClicks, guidedTask, isSimple }),
+    [game, room, language, showsClicks, guidedTask, isSimple],
   );
+  useEffect(() => holdClockForLesson(game, isSimple), [game, isSimple]);
   useNextStep(game);
   const guidance = useGuidance(read);
   const [isShowing, setShowing] = useState(false);
@@ -50,7 +56,8 @@ export function Coach(props: CoachProps) {
     dismissMessagesAbove('coach');
     const target = read();
     const control =
-      document.querySelector<HTMLElement>('.coach-ask, .coach-guide, .coach-offer') ?? target.element;
+      document.querySelector<HTMLElement>('.coach-continue, .coach-ask, .coach-guide, .coach-offer') ??
+      target.element;
     if (control !== null) return focusOn(control);
     if (target.perform === undefined) return;
     // The wiring list makes every port and button accessible by keyboard.
@@ -76,6 +83,7 @@ export function Coach(props: CoachProps) {
       <Highlights boxes={guidance.boxes} isShowing={isShowing} />
       <SpokenInstruction {...guidance} />
       <CoachBubble guidance={guidance} onClose={props.onClose}>
+        <ContinueButton game={game} />
         {guidance.perform !== undefined && (
           <ActionButton size="small" isDisabled={isShowing} onPress={show}>
             {t('show')}
@@ -106,6 +114,23 @@ export function Coach(props: CoachProps) {
         )}
       </CoachBubble>
     </>
+  );
+}
+
+/** Lets the clock run on to the next step of a failover. */
+function ContinueButton({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('room');
+  const pause = useStore(getLessonPause(game));
+  if (pause === null) return null;
+  return (
+    <ActionButton
+      className="coach-continue"
+      size="small"
+      kind="primary"
+      onPress={({ pointerType }) => continueLesson(pause, pointerType)}
+    >
+      {t('clock.continue')}
+    </ActionButton>
   );
 }
 

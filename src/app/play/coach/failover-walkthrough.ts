@@ -1,41 +1,34 @@
-import { findCurrentPhase, getClusterSnapshot, type Phase } from '#cluster-view';
+import { getClusterSnapshot } from '#cluster-view';
 import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
+import { getLessonPause } from '../../game/lesson-pause.ts';
 import { explainPhase } from '../cluster-view/phase-text.ts';
 import { elementBounds } from '../messages/page-geometry.ts';
-import { findUsableElement, type Guidance } from './guidance.ts';
+import { findUsableElement, type Guidance, textGuidance } from './guidance.ts';
+import { findGuidedStep } from './lesson-clock.ts';
+import type { LessonStep } from './lesson-steps.ts';
 import { pointAtClusterView } from './point-at-wait.ts';
 
-interface WalkthroughStep {
-  readonly id: 'heartbeats' | 'arbitration' | 'start' | 'replay';
-  readonly phase: Phase;
-  /** The `data-selection` value of the object to highlight in the cluster view. */
-  readonly target: string;
+type FailoverStep = Exclude<LessonStep, { readonly id: 'test' }>;
+
+/** Says in one sentence what the simple diagram shows. */
+function explainSimply({ session, disclosure }: Game, { id }: FailoverStep): Guidance {
+  const { nodes } = getClusterSnapshot(session.frame().world, disclosure).model;
+  const names = {
+    failed: nodes.find(({ condition }) => condition !== null)?.name ?? '',
+    standby: nodes.find(({ condition }) => condition === null)?.name ?? '',
+  };
+  const text = t(`coach:walkthrough.simple.${id === 'replay' ? 'start' : id}`, names);
+  const server = document.querySelector<HTMLElement>('.cluster-diagram li:has(.diagram-server)');
+  return {
+    what: text,
+    boxes: server === null ? [] : [elementBounds(server)],
+    element: server,
+    isWatching: true,
+  };
 }
 
-/** Returns the step of the current failover, in a level that introduces failovers with the coach. */
-function findWalkthroughStep({ session, disclosure }: Game): WalkthroughStep | null {
-  if (session.level.coach !== 'on') return null;
-  const { model, recovery, activity } = getClusterSnapshot(session.frame().world, disclosure);
-  const phase =
-    recovery?.kind === 'nodeFailure' && activity?.isStuck === false ? findCurrentPhase(recovery) : undefined;
-  if (phase?.id === 'arbitration') return { id: phase.id, phase, target: 'quorum:quorum' };
-  if (phase?.id === 'start')
-    return {
-      id: activity?.code === 'replayingLogs' ? 'replay' : phase.id,
-      phase,
-      target: `group:${recovery?.group}`,
-    };
-  const silent = model.nodes.find(({ isSilent }) => isSilent);
-  return phase?.id === 'heartbeats' && silent !== undefined
-    ? { id: phase.id, phase, target: `node:${silent.id}` }
-    : null;
-}
-
-/** Explains the current phase of a failover. Returns null if there is none, or if the clock is paused. */
-export function pointAtFailover(game: Game): Guidance | null {
-  const step = findWalkthroughStep(game);
-  if (step === null || game.pacer.status().reason === 'paused') return null;
+function explainInDetail(game: Game, step: FailoverStep): Guidance {
   const showView = pointAtClusterView();
   if (showView !== null) return { ...showView, goal: t('coach:wait.outage.goal') };
   const { world } = game.session.frame();
@@ -50,4 +43,14 @@ export function pointAtFailover(game: Game): Guidance | null {
     element,
     isWatching: true,
   };
+}
+
+/** Explains the current step of a failover. Returns null if there is none, or if the trainee has paused. */
+export function pointAtFailover(game: Game, isSimple: boolean): Guidance | null {
+  const step = findGuidedStep(game, isSimple);
+  const isHeld = getLessonPause(game).get() !== null;
+  if (step === null || (!isHeld && game.pacer.status().reason === 'paused')) return null;
+  if (step.id === 'test')
+    return isHeld ? { ...textGuidance(t('coach:walkthrough.test')), goal: t('coach:wait.fault.goal') } : null;
+  return isSimple ? explainSimply(game, step) : explainInDetail(game, step);
 }

@@ -41,6 +41,8 @@ export interface CoachPreferences {
   readonly showsClicks: boolean;
   /** The solo task for which the trainee has asked for guidance. */
   readonly guidedTask: string | null;
+  /** Whether the simple diagram stands in for the cluster view. */
+  readonly isSimple?: boolean;
 }
 
 /** Returns the guidance for the trainee's next action. */
@@ -73,13 +75,21 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       view?.progress.isAwaited && objective?.why !== undefined && step.until === null
         ? { goal: objective.title, why: objective.why }
         : {};
-    return pointAtFailover(game) ?? { ...pointAtWait(game, step.until), ...watched };
+    return (
+      pointAtFailover(game, preferences.isSimple === true) ?? { ...pointAtWait(game, step.until), ...watched }
+    );
   }
   // The trainee's own damage comes before a task that is theirs to try, but a colleague's mistake is such a task.
   const isRepair = step?.purpose.kind === 'repair' && view?.colleague?.state !== 'flawed';
   const solo = view && !isRepair && getSoloGuidance(view, objective);
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
-  if (step === null) return pointAtFailover(game) ?? { ...textGuidance(t('hints:looking')), isVague: true };
+  if (step === null)
+    return (
+      pointAtFailover(game, preferences.isSimple === true) ?? {
+        ...textGuidance(t('hints:looking')),
+        isVague: true,
+      }
+    );
   if (step.purpose.kind === 'close')
     return { ...textGuidance(t('coach:wrapUp')), goal: t('debrief:handover.title') };
   // The reason for a solo task has been given already, and a repair has a reason of its own.

@@ -60,6 +60,7 @@ export function useCoachToggle(game: Game) {
 export function LazyCoach(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
+  readonly isSimple: boolean;
   readonly onView: (view: PlayScreenPaneId) => void;
 }) {
   const { t } = useTranslation('room');

@@ -117,7 +117,9 @@ function Room(props: GameLayoutProps) {
         <SoundCaptions game={game} />
         <MessageLayer session={session} />
         {!visible.all && <PanelIntroduction pacer={game.pacer} isHidden={dialog !== 'none'} />}
-        {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
+        {Panels !== null && dialog === 'none' && (
+          <LazyCoach game={game} room={room} isSimple={!visible.all} onView={show} />
+        )}
         {Panels !== null && (
           <Panels.Dialogs
             open={dialog}

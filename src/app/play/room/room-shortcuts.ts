@@ -26,7 +26,7 @@ type ShortcutHandler = (
 ) => void;
 
 const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
-  pause: ({ game }) => toggleClock(game.pacer),
+  pause: ({ game }) => toggleClock(game),
   paceQuarter: ({ game }) => game.pacer.setPace(0.25),
   pace1: ({ game }) => game.pacer.setPace(1),
   pace10: ({ game }) => game.pacer.setPace(10),

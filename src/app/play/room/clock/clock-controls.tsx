@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { isShift } from '#domain/selectors';
 import { isClockForced, isQuietShift, type Pace, type Pacer } from '#session';
 import type { Game } from '../../../game/game.ts';
+import { continueLesson, getLessonPause } from '../../../game/lesson-pause.ts';
 import { formatSpan } from '../../../game/span-text.ts';
 import { usePaceStatus, useSessionValue, useThrottledWorld } from '../../../game/use-frame.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
@@ -17,9 +18,12 @@ const SPEEDS = [1, 10, 60] as const;
 const formatSpeed = (speed: number): string => `${speed === 0.25 ? '¼' : speed}×`;
 
 /** Pauses a running clock, or starts a stopped one. If nothing is in progress, it then keeps running. */
-export function toggleClock(pacer: Pacer): void {
+export function toggleClock(game: Game): void {
+  const { pacer } = game;
   const { pace, needsTime } = pacer.status();
-  if (pace === 'paused') pacer.resume(!needsTime);
+  const lesson = getLessonPause(game).get();
+  if (lesson !== null) lesson.proceed();
+  else if (pace === 'paused') pacer.resume(!needsTime);
   else pacer.setPace('paused');
 }
 
@@ -44,7 +48,7 @@ export function ClockControls({ game }: { readonly game: Game }) {
           className="top-pause"
           aria-label={toggleLabel}
           title={toggleLabel}
-          onPress={() => toggleClock(game.pacer)}
+          onPress={() => toggleClock(game)}
         >
           <Icon path={pace === 'paused' ? PLAY_ICON : PAUSE_ICON} />
         </ActionButton>
@@ -94,8 +98,10 @@ function SpeedMenu(props: {
   );
 }
 
-/** Names the destination of a skip, and asks first if the skip has a cost. */
-function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
+/** Names the destination of a skip, and asks first if the skip has a cost. It also continues a lesson. */
+function SkipButton({ game }: { readonly game: Game }) {
+  const { pacer, session } = game;
+  const lesson = useStore(getLessonPause(game));
   const { t } = useTranslation('room');
   const world = useThrottledWorld(session);
   const { plan: running, question, needsTime } = usePaceStatus(pacer);
@@ -114,10 +120,11 @@ function SkipButton({ game: { pacer, session } }: { readonly game: Game }) {
         kind={isSuggested && !isOver ? 'primary' : undefined}
         isDisabled={isOver}
         onPress={({ pointerType }) => {
-          if (pointerType !== 'mouse' || !hasJustArrived()) pacer.skip();
+          if (lesson !== null) continueLesson(lesson, pointerType);
+          else if (pointerType !== 'mouse' || !hasJustArrived()) pacer.skip();
         }}
       >
-        <span>{isOver ? t('clock.ended') : label}</span>
+        <span>{isOver ? t('clock.ended') : lesson === null ? label : t('clock.continue')}</span>
         <Icon path={SKIP_ICON} />
       </ActionButton>
       {question !== null && (

@@ -2,7 +2,7 @@ import type { World } from '#domain';
 import { computerState, countAllAffectedUsers, lostUserMs, rows } from '#domain/selectors';
 
 /** The panels that a level can introduce, in their usual order. `outage` is the pager and the outage metrics. */
-export const introducedPanels = ['objectives', 'speed', 'clusterView', 'outage'] as const;
+export const introducedPanels = ['objectives', 'speed', 'outage'] as const;
 
 export type IntroducedPanel = (typeof introducedPanels)[number];
 
@@ -30,7 +30,6 @@ const isNeeded: Readonly<Record<IntroducedPanel, (run: RunState) => boolean>> = 
     hasHadOutage(world) ||
     rows(world, 'job').some(({ state }) => state === 'running') ||
     rows(world, 'node').some(({ id }) => ['starting', 'shuttingDown'].includes(computerState(world, id))),
-  clusterView: ({ world }) => hasMetObjective(world),
   outage: ({ world }) => hasHadOutage(world),
 };
 

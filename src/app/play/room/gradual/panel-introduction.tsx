@@ -10,7 +10,6 @@ import './gradual.css';
 
 const PANEL_SELECTORS: Readonly<Record<Exclude<IntroducedPanel, 'speed'>, string>> = {
   objectives: '.goal, .objectives',
-  clusterView: '.cluster-hotspots > *',
   outage: '.side-pager',
 };
 

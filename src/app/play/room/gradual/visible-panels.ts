@@ -11,7 +11,6 @@ export type VisiblePanels = Readonly<Record<IntroducedPanel | 'all', boolean>>;
 const ALL_PANELS: VisiblePanels = {
   objectives: true,
   speed: true,
-  clusterView: true,
   outage: true,
   all: true,
 };
@@ -25,7 +24,7 @@ export function hasGradualPanels({ session: { level }, can }: Game): boolean {
 
 /** Derives the visible panels from the run, so that they are correct after a reload or an undo. */
 export function useVisiblePanels(game: Game, hasClassPanel: boolean): VisiblePanels {
-  const { session, can } = game;
+  const { session } = game;
   const [{ showsAllPanels }] = useSettings();
   const isCoached = useCoachToggle(game)?.isOn === true;
   const isGradual = hasGradualPanels(game) && !showsAllPanels;
@@ -39,6 +38,6 @@ export function useVisiblePanels(game: Game, hasClassPanel: boolean): VisiblePan
     if (needed === null) return ALL_PANELS;
     const panels = { ...ALL_PANELS, all: false };
     for (const panel of introducedPanels) panels[panel] = needed.split(',').includes(panel);
-    return { ...panels, clusterView: panels.clusterView && can.clusterView };
-  }, [needed, can.clusterView]);
+    return panels;
+  }, [needed]);
 }

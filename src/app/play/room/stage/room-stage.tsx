@@ -18,7 +18,7 @@ const layoutsByPlacement = { none: 'rack', beside: 'both', front: 'cluster' } as
 interface RoomStageProps {
   readonly game: Game;
   readonly panes: Panes;
-  /** Shown until the cluster view is introduced. */
+  /** Stands in for the cluster view while a level hides panels. */
   readonly diagram: ReactNode;
   /** Replaces the room for an incident lead. */
   readonly withoutRacks: ReactNode;
@@ -37,7 +37,7 @@ export function RoomStage({ game, panes, diagram, withoutRacks, onParts, childre
   const { isAvailable } = panes.dock;
   const placement = operator || technician ? panes.dock.placement : 'front';
   const isKeptWaiting = useIsKeptWaiting(game);
-  const hasBar = operator ? panels.all || isAvailable || isKeptWaiting : technician && isAvailable;
+  const hasBar = operator ? panels.all || isKeptWaiting : technician && isAvailable;
   const share = panes.view === 'kvm' ? 'screenShare' : 'rackShare';
   const width = placement === 'beside' ? settings[share] : 100;
   return (
@@ -58,7 +58,7 @@ export function RoomStage({ game, panes, diagram, withoutRacks, onParts, childre
             <RoomPane
               session={game.session}
               disclosure={game.disclosure}
-              aside={game.can.clusterView && !panels.clusterView ? diagram : undefined}
+              aside={game.can.clusterView && !panels.all ? diagram : undefined}
               layout={layoutsByPlacement[placement]}
               onOpenScreen={panes.openScreen}
               onReady={panes.onReady}

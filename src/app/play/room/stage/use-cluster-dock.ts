@@ -15,8 +15,6 @@ export interface ClusterDock {
   readonly placement: 'none' | 'beside' | 'front';
   /** Follows the user's request. The choice for a wide room is saved. */
   setShown(isShown: boolean): void;
-  /** Shows the cluster view for this run only. */
-  reveal(): void;
   /** Puts the cluster view away if it was brought forward. */
   reset(): void;
 }
@@ -53,10 +51,6 @@ export function useClusterDock(game: Game, options: ClusterDockOptions): Cluster
       if (!isWide) return;
       setChoiceInRun(isShown);
       change({ consoleDocked: isShown, hasChosenDocking: true });
-    },
-    reveal() {
-      setChoiceInRun(true);
-      setForward(!isWide);
     },
     reset: () => setForward(false),
   };

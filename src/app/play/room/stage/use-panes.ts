@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { PortId } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
 import { useMinWidth } from '#ui';
@@ -53,18 +53,10 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   const dock = useClusterDock(game, {
     screen: view === 'kvm' ? node : null,
     isWide,
-    hasClusterView: game.can.clusterView && panels.clusterView && canDrawCluster,
+    hasClusterView: game.can.clusterView && panels.all && canDrawCluster,
     isCovered,
   });
   const uncover = () => isCovered && setView('room');
-  const introduceClusterView = useEffectEvent(() => {
-    uncover();
-    dock.reveal();
-  });
-  const isIntroduced = dock.isAvailable && !panels.all;
-  useEffect(() => {
-    if (isIntroduced) introduceClusterView();
-  }, [isIntroduced]);
   const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(findFirstNode(game));
     dock.reset();

@@ -18,7 +18,6 @@ import '../../../play/room/stage/stage.css';
 const NO_PANELS: VisiblePanels = {
   objectives: false,
   speed: false,
-  clusterView: false,
   outage: false,
   all: false,
 };

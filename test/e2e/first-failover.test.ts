@@ -1,0 +1,72 @@
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { axeViolations } from '../support/axe.ts';
+import { pageProblems, SCREENSHOT_FOLDER, SMALL_LAPTOP } from '../support/browser.ts';
+import { isInView } from '../support/layout.ts';
+import { listScreenContents } from '../support/learner/count-screen.ts';
+import { openLearnerPage } from '../support/learner/learner-page.ts';
+import { clockAt, openWiringList, skipAhead, skipButton } from '../support/play/controls.ts';
+
+const STEPS = [
+  ['Next, something will fail', 'EVS1'],
+  ['NODE1 has failed, so the mail server has stopped.', 'EVS1 stopped'],
+  ['NODE2 gets no more heartbeats from NODE1', 'EVS1 stopped'],
+  ['The mail server has moved to NODE2', 'EVS1 starting'],
+] as const;
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
+
+async function prepareStandby(page: Page): Promise<void> {
+  await openWiringList(page);
+  await press(page, 'Connect NODE2 · NIC1');
+  await page.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
+  await press(page, 'Plug in');
+  await press(page, 'Press the power button on NODE2');
+  await page.keyboard.press('Escape');
+}
+
+async function photograph(page: Page, name: string): Promise<void> {
+  const width = page.viewportSize()?.width;
+  if (SCREENSHOT_FOLDER !== '')
+    await page.screenshot({ path: `${SCREENSHOT_FOLDER}/failover-${width}-${name}.png` });
+}
+
+it.each([SMALL_LAPTOP, { width: 1024, height: 768 }, { width: 390, height: 844 }])(
+  'the first failover waits for its reader at each step, beside the rack (%j)',
+  async (viewport) => {
+    const page = await openLearnerPage({ input: 'mouse', viewport }, '#/play/00-first-five-minutes?seed=1');
+    await prepareStandby(page);
+    const diagram = page.getByRole('figure');
+    for (const [index, [sentence, server]] of STEPS.entries()) {
+      await page.locator('.coach-bubble[data-shown=true]').getByText(sentence).waitFor();
+      await clockAt(page, 'paused').waitFor();
+      await diagram.locator('.diagram-server').getByText(server, { exact: true }).waitFor();
+      expect(await isInView(diagram.locator('.diagram-server'))).toBe(true);
+      expect((await listScreenContents(page)).controls.length).toBeLessThanOrEqual(18);
+      await photograph(page, String(index));
+      // The second half of the double-click must not pass the next step.
+      const time = await page.locator('.top-clock').textContent();
+      await expect
+        .poll(async () => {
+          await skipButton(page).dblclick();
+          return page.locator('.top-clock').textContent();
+        })
+        .not.toBe(time);
+    }
+    await page
+      .getByRole('link', { name: 'View debrief' })
+      .or(skipButton(page).and(page.locator(':enabled')))
+      .first()
+      .waitFor();
+    if (await skipButton(page).isEnabled()) await skipAhead(page);
+    await diagram.getByText('The mail server is running on NODE2').waitFor();
+    await photograph(page, 'end');
+    await press(page, 'Watch it again in detail');
+    const replay = page.getByRole('dialog', { name: 'The failover in detail' });
+    await replay.getByRole('slider').press('End');
+    await replay.getByRole('button', { name: /^Node NODE2/ }).waitFor();
+    await photograph(page, 'replay');
+    expect(await axeViolations(page)).toEqual([]);
+    expect(pageProblems(page)).toEqual([]);
+  },
+);
