@@ -1,5 +1,6 @@
 import type { RefObject } from 'react';
 import type { Game } from '../../game/game.ts';
+import { getLessonPause } from '../../game/lesson-pause.ts';
 import { useSettings } from '../../platform/services.ts';
 import type { Settings } from '../../platform/store/settings.ts';
 import type { ShortcutAction } from '../../platform/store/shortcuts.ts';
@@ -32,7 +33,11 @@ const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
   pace10: ({ game }) => game.pacer.setPace(10),
   pace60: ({ game }) => game.pacer.setPace(60),
   step: ({ game }) => game.pacer.setPace('step'),
-  nextEvent: ({ game }) => game.pacer.pace() === 'nextEvent' || game.pacer.skip(),
+  nextEvent: ({ game }) => {
+    const lesson = getLessonPause(game).get();
+    if (lesson !== null) lesson.proceed();
+    else if (game.pacer.pace() !== 'nextEvent') game.pacer.skip();
+  },
   flip: ({ room }) => room.current?.flip(),
   fit: ({ room }) => room.current?.fit(),
   wiring: ({ view, show }) => show(view === 'wiring' ? 'room' : 'wiring'),
