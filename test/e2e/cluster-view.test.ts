@@ -217,25 +217,23 @@ it('hides the cause during a troubleshooting level, and steps back through it in
   expect(await findScreenProblems(debrief, 'debrief, cluster view and inspector', '.moment')).toEqual([]);
 });
 
-it('explains each step of the first failover while it plays', async () => {
-  const level = getBuiltInLevel('00-first-five-minutes');
+it('explains each step of a guided failover, and waits until it has been read', async () => {
+  const level = getBuiltInLevel('04-first-virtual-server');
   const run = createSession({ level, seed: 1 });
   runScript(run, level.reference, level.setup.deadlineMs);
   const failedAt = run.frame().world.events.findLast(({ type }) => type === 'fault.struck')?.at ?? Number.NaN;
   const page = await openRun(run.fork(ms(failedAt - 500)));
   const coach = page.getByRole('region', { name: 'Coach' });
-  // The coach waits while a new panel is being introduced.
-  const introduction = page.locator('.panel-introduction[data-shown=true] button');
-  await page.addLocatorHandler(introduction, (button) => button.click(), { noWaitAfter: true });
-  await setSpeed(page, '1×');
+  await coach.getByRole('button', { name: 'Continue' }).press('Enter');
   for (const explanation of [
     /heartbeat every 1\.2 seconds/,
     /breaks the owner's reservation/,
     /starts only after/,
   ]) {
     await coach.getByText(explanation).waitFor();
+    await clockAt(page, 'paused').waitFor();
+    await coach.getByRole('button', { name: 'Continue' }).press('Enter');
     await clockAt(page, 1).waitFor();
   }
-  await page.removeLocatorHandler(introduction);
   expect(pageProblems(page)).toEqual([]);
 });

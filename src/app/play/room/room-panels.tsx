@@ -235,7 +235,9 @@ export function Sidebar(props: {
           {game.can.objectives && <ObjectivesPanel game={game} />}
           {(operator || lead) && <EvidencePanel game={game} world={world} />}
           {visible.all && lead && <ClientAccessPanel world={world} />}
-          {visible.all && technician && game.disclosure.internals && <WiringSummary world={world} />}
+          {visible.all && technician && (
+            <WiringSummary world={world} showsInternals={game.disclosure.internals} />
+          )}
         </div>
         {visible.all && <AddressPlanPanel level={game.session.level} />}
       </ErrorBoundary>
