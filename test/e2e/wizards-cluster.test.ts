@@ -50,8 +50,8 @@ describe('the cluster lifecycle', () => {
 /** Canceled dialogs must not add any commands. */
 const expectedCommands = [
   { type: 'renameCluster', name: 'POST' },
-  { type: 'offlineResource', resource: 'Cluster IP Address' },
   { type: 'setResourceProperties', resource: 'Cluster IP Address', parameters: { address: '10.1.0.99' } },
+  { type: 'offlineResource', resource: 'Cluster IP Address' },
   { type: 'onlineGroup', group: 'Cluster Group' },
   { type: 'evictNode', node: 'NODE1' },
   {
@@ -103,7 +103,7 @@ async function rename(driver: UiDriver): Promise<void> {
 }
 
 /**
- * Changes the cluster IP address, which requires taking its resource offline. Also checks that the menu bar
+ * Changes the cluster IP address, which applies when its resource restarts. Also checks that the menu bar
  * acts on the active pane.
  */
 async function changeAddress(driver: UiDriver): Promise<void> {
@@ -122,20 +122,16 @@ async function changeAddress(driver: UiDriver): Promise<void> {
   }
   expect(new Set(heights).size).toBe(1);
   await cancelWizard(driver, group);
-  const open = async () => {
-    await driver.command(window, list, 'Cluster IP Address', ['Properties']);
-    await driver.press(sheet.getByRole('tab', { name: 'Parameters' }));
-    await driver.fillAddress(sheet, 'Address', '10.1.0.99');
-  };
-  await open();
-  expect(await button(sheet, 'OK').isDisabled()).toBe(true);
-  await cancelWizard(driver, sheet);
+  await driver.command(window, list, 'Cluster IP Address', ['Properties']);
+  await driver.press(sheet.getByRole('tab', { name: 'Parameters' }));
+  await driver.fillAddress(sheet, 'Address', '10.1.0.99');
+  await driver.press(button(sheet, 'OK'));
+  await window.getByRole('alertdialog').getByText('The properties were stored (warning 5024).').waitFor();
+  await answerMessageBox(driver, window, 'OK');
+  await sheet.waitFor({ state: 'hidden' });
   await driver.command(window, list, 'Cluster IP Address', ['Take Offline']);
   await answerMessageBox(driver, window, 'Yes');
   await fastForwardUntil(driver, rowWithState(list, 'Cluster IP Address', 'Offline'));
-  await open();
-  await driver.press(button(sheet, 'OK'));
-  await sheet.waitFor({ state: 'hidden' });
   await driver.command(window, tree, 'Cluster Group', ['Bring Online']);
   await fastForwardUntil(driver, onlineResourceRow(list, 'Cluster Name'));
 }
