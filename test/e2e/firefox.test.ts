@@ -19,7 +19,9 @@ it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
     return tab.has('.top-ended');
   };
   await expect.poll(skipOnce, { timeout: TEST_TIMEOUT_MS }).toBe(true);
+  await tab.click('.diagram-replay');
   await tab.waitFor('.cluster-hotspots [aria-label^="Group EVS1 on NODE2"]');
+  await tab.click('dialog:has(.failover-replay) [data-kind=primary]');
   await tab.click('.top-ended a');
   await tab.waitFor('.verdict-disc[data-medal=gold]');
   expect(tab.errors).toEqual([]);
