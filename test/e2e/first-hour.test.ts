@@ -28,7 +28,7 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
   await page.getByRole('figure').waitFor();
   expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
   const lab = await completeFirstLevel(page, setup, { skipsWaiting: setup.input !== 'touch' });
-  expect(lab.introducedPanels).toEqual(['objectives', 'clusterView', 'outage']);
+  expect(lab.introducedPanels).toEqual(['objectives', 'outage']);
   // A phone shows the medal's name without the disc.
   await page.locator('.verdict-disc[data-medal=gold]').waitFor({ state: 'attached' });
   await proceed(page, setup);

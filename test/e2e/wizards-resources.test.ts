@@ -76,8 +76,8 @@ const expectedCommands = [
     parameters: { shareName: 'Public', sharePath: 'S:\\Public', remark: 'For all', maxUsers: 1 },
   },
   { type: 'deleteResource', resource: 'Archive' },
-  { type: 'changeResourceGroup', resource: 'Public', group: 'EVS1' },
   { type: 'moveGroup', group: 'Shares', to: 'NODE1' },
+  { type: 'changeResourceGroup', resource: 'Public', group: 'EVS1' },
 ];
 
 async function openConnection(driver: UiDriver, window: Locator): Promise<void> {
@@ -319,13 +319,14 @@ async function groupsOfResources({ driver, window, tree, list }: AdminWindow): P
   await checkScreen(driver, 'confirmation, delete');
   await answerMessageBox(driver, window, 'Yes');
   await list.getByRole('row', { name: 'Archive' }).waitFor({ state: 'hidden' });
+  // Both groups must be on the same node (CM-31).
+  await driver.command(window, tree, 'Shares', ['Move Group', 'NODE1']);
   const change = () => driver.command(window, list, 'Public', ['Change Group', 'EVS1']);
   await change();
   await answerMessageBox(driver, window, 'No');
   await change();
   await answerMessageBox(driver, window, 'Yes');
   await list.getByRole('row', { name: 'Public' }).waitFor({ state: 'hidden' });
-  await driver.command(window, tree, 'Shares', ['Move Group', 'NODE1']);
 }
 
 /** Edits the Parameters tab of a File Share resource. */

@@ -90,7 +90,7 @@ function readScreen(page: Page) {
       .map((element) => element.getBoundingClientRect())
       .map(({ x, y, width, height }) => ({ x: Math.round(x + width / 2), y: Math.round(y + height / 2) }))
       // A highlight in the cluster view only shows where to look.
-      .filter(({ x, y }) => !document.elementFromPoint(x, y)?.closest('.cluster-display'));
+      .filter(({ x, y }) => !document.elementFromPoint(x, y)?.closest('.cluster-display, .cluster-diagram'));
     return {
       instruction: document.querySelector('.coach-what')?.textContent ?? '',
       introduction: document.querySelector('.panel-introduction p')?.textContent ?? '',
