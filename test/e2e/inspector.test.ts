@@ -10,6 +10,7 @@ import { axeViolations } from '../support/axe.ts';
 import { mailboxStore, startBackupTemplate } from '../support/backup-template.ts';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView, layoutProblems } from '../support/layout.ts';
+import { chooseFrom } from '../support/play/controls.ts';
 import { showClusterView } from '../support/screens/cluster-view.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -42,6 +43,7 @@ it('explains a starting resource, loads on first use and links to the console an
   // A shared page could have loaded the inspector already.
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importRun(page, session);
+  await chooseFrom(page, 'game', 'Show all panels');
   const inspector = inspectorOf(page);
   await objectIn(page, attendant).waitFor();
   const downloads = await page.evaluate(() =>
