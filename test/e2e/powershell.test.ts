@@ -11,8 +11,8 @@ it('a Server Core node opens in PowerShell, which completes, waits for and pins 
   const page = await sharedDesktopPage();
   await importRun(page, startVariant('71-failed-witness'));
   const driver = new DesktopDriver(page);
-  await page.getByText('You can pin command output in PowerShell.').waitFor({ state: 'attached' });
   await driver.openScreen('NODE1');
+  expect(await page.getByRole('region', { name: 'Evidence' }).count()).toBe(0);
   const input = page.getByLabel(/^Command line on NODE1/);
   const output = page.getByRole('log', { name: 'Command output' });
   const enter = async (text: string) => {
