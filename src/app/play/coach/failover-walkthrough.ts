@@ -46,7 +46,7 @@ function explainInDetail(game: Game, step: FailoverStep): Guidance {
 }
 
 /** Explains the current step of a failover. Returns null if there is none, or if the trainee has paused. */
-export function pointAtFailover(game: Game, isSimple: boolean): Guidance | null {
+export function pointAtFailover(game: Game, isSimple = false): Guidance | null {
   const step = findGuidedStep(game, isSimple);
   const isHeld = getLessonPause(game).get() !== null;
   if (step === null || (!isHeld && game.pacer.status().reason === 'paused')) return null;

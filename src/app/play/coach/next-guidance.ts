@@ -75,9 +75,7 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
       view?.progress.isAwaited && objective?.why !== undefined && step.until === null
         ? { goal: objective.title, why: objective.why }
         : {};
-    return (
-      pointAtFailover(game, preferences.isSimple === true) ?? { ...pointAtWait(game, step.until), ...watched }
-    );
+    return pointAtFailover(game, preferences.isSimple) ?? { ...pointAtWait(game, step.until), ...watched };
   }
   // The trainee's own damage comes before a task that is theirs to try, but a colleague's mistake is such a task.
   const isRepair = step?.purpose.kind === 'repair' && view?.colleague?.state !== 'flawed';
@@ -85,7 +83,7 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   if (solo && solo.soloTask !== preferences.guidedTask) return solo;
   if (step === null)
     return (
-      pointAtFailover(game, preferences.isSimple === true) ?? {
+      pointAtFailover(game, preferences.isSimple) ?? {
         ...textGuidance(t('hints:looking')),
         isVague: true,
       }
