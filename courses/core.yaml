@@ -28,5 +28,5 @@ activities:
     introduction: troubleshooting-clusters
     minutes: 25
     weight: 0
-  - { lab: 36-fifteen-minutes, teaching: 5, introduction: on-call, minutes: 15, weight: 0 }
+  - { lab: 75-one-technician, teaching: 5, introduction: on-call, minutes: 15, weight: 0 }
   - { lab: 55-design-small-office.year, design: own, minutes: 30, weight: 0 }

@@ -5,7 +5,14 @@ summary:
     Betreuen Sie einen Cluster eine ganze Schicht lang, und entscheiden Sie, wann Sie eingreifen und wann Sie
     abwarten.
 track: troubleshooting
-labs: [36-fifteen-minutes, 40-comes-and-goes, 37-half-an-hour, 38-an-hour, 49-on-call-shift]
+labs:
+  - 36-fifteen-minutes
+  - 75-one-technician
+  - 40-comes-and-goes
+  - 37-half-an-hour
+  - 38-an-hour
+  - 49-on-call-shift
+optionalLabs: [75-one-technician]
 handbook: [failover-limits, unsafe-actions, then-and-now]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 

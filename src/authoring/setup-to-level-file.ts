@@ -30,9 +30,10 @@ const hasAllPrerequisites = (components: readonly string[]): boolean =>
 export function setupToLevelFile(setup: WorldSetup): Entries {
   const minutes = Math.floor(setup.startsAtMs / MINUTE_MS);
   const timeOfDay = [Math.floor(minutes / 60) % 24, minutes % 60];
-  const timing = timingKeys
-    .filter((key) => setup.timing[key] !== defaultTiming[key])
-    .map((key) => [key, msToDuration(setup.timing[key])]);
+  const timing = timingKeys.flatMap((key) => {
+    const value = setup.timing[key];
+    return value === undefined || value === defaultTiming[key] ? [] : [[key, msToDuration(value)]];
+  });
   const mailboxes = Object.entries(setup.mailboxes ?? {}).map(([name, one]) => [name, toMailboxes(one)]);
   return withoutUndefined({
     weekday: weekdays[Math.floor(minutes / DAY_MINUTES) % weekdays.length],

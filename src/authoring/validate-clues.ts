@@ -28,8 +28,10 @@ export function findClueProblems(level: CompiledLevel): readonly ValidationFindi
   const findings: ValidationFinding[] = [];
   let unchecked = level.setup.causes ?? [];
   for (let seed = 1; seed <= MAX_SEED && unchecked.length > 0; seed++) {
-    const included = instantiateLevel(level, seed).setup.causes ?? [];
-    const causes = unchecked.filter((cause) => included.includes(cause));
+    const { causes: included = [], faults, colleagues = [] } = instantiateLevel(level, seed).setup;
+    const canOccur = ({ fault }: CauseSetup) =>
+      fault === undefined || [...faults, ...colleagues].some(({ id }) => id === fault);
+    const causes = unchecked.filter((cause) => included.includes(cause) && canOccur(cause));
     unchecked = unchecked.filter((cause) => !causes.includes(cause));
     if (causes.length > 0) findings.push(...findClueProblemsInRun(level, seed, causes));
   }

@@ -240,6 +240,7 @@ export {
   listWeaknessesSince,
 } from './run/handover/track-weaknesses.ts';
 export {
+  answersByQuestion,
   type CauseKind,
   type CauseRole,
   type CauseSetup,
@@ -249,6 +250,7 @@ export {
   type Evidence,
   type IncidentCause,
   incidentStatuses,
+  type StatusQuestion,
   type StatusUpdate,
 } from './run/incident/incident.ts';
 export { listInvariantViolations } from './run/invariants.ts';

@@ -47,6 +47,9 @@ const timing = z.strictObject({
   restoreNodeMs: durationSchema.optional().describe('The duration of an ASR restore.'),
   reinstallWindowsMs: durationSchema.optional().describe('The time that it takes to reinstall Windows.'),
   restoreSystemStateMs: durationSchema.optional().describe('The duration of a System State restore.'),
+  technicianMs: durationSchema
+    .optional()
+    .describe("The duration of every technician's visit. By default, it depends on the fault."),
 });
 
 const setupSteps = z

@@ -209,6 +209,7 @@ export type {
   Session,
   SubmitResult,
 } from './session-types.ts';
+export { listStatusOutcomes, type StatusOutcome } from './status-outcomes.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';
 export { buildYear } from './year/build-year.ts';
 export { carelessOperators, type Operator, scriptedOperator } from './year/operators.ts';

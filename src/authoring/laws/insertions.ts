@@ -50,6 +50,8 @@ const test =
   (list: (targets: ReturnType<typeof findTargets>) => readonly Command[]): Insertion =>
   (run) => {
     const since = run.world.now;
+    if (run.world.goal.constraints?.some((one) => one.kind === 'noInterruption' && one.tests === false))
+      return false;
     // A careful administrator does not test while Setup, a backup or any other job is running.
     if (rows(run.world, 'job').some(({ state }) => state === 'running')) return false;
     return run.act(FAILOVER_MS, ...list(findTargets(run.world))) && hasPassed(run, since);

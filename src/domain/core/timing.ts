@@ -73,4 +73,6 @@ export interface TimingProfile {
   readonly isAliveTimeoutMs: number;
   /** The range of random log replay times after a dirty shutdown (F-51, E-49). */
   readonly logReplayMs: readonly [number, number];
+  /** The duration of every repair visit if the technician is on site. Otherwise, it depends on the fault. */
+  readonly technicianMs?: number;
 }

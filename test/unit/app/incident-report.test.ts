@@ -239,7 +239,7 @@ it('a status update stops the manager from calling again during the same outage'
     session.submit({ type: 'postStatusUpdate', to, status: 'investigating' });
     session.advanceTo(ms(minutes(9)));
     return listPagerMessages(session.frame().world, keyOnly, { hasManager: true }).flatMap(
-      ({ replyTo, sender }) => replyTo ?? (sender === 'manager' ? 'manager, without Reply' : []),
+      ({ request, sender }) => request?.to ?? (sender === 'manager' ? 'manager, without Reply' : []),
     );
   };
   expect(callsAfter('waiting2')).toEqual(['reception', 'waiting2', 'manager', 'manager, without Reply']);

@@ -184,6 +184,14 @@ describe('the core course', () => {
     expect(followsCore(won(['01-first-cluster']))).toBe(false);
   });
 
+  it('keeps the shift of 1.0.0 completed, and the position of a trainee who was about to play it', () => {
+    const [former, current] = ['36-fifteen-minutes', '75-one-technician'];
+    const atShift = { ...won(ids.slice(0, 2)), position: 'quorum/check', shortCoursePosition: former };
+    expect([followsCore(atShift), findNextCoreStep(atShift)?.id]).toEqual([true, current]);
+    expect(findNextCoreStep(mergeProgress(atShift, won([former])))?.kind).toBe('firstQuarter');
+    expect(followsCore(won([former]))).toBe(true);
+  });
+
   it('survives storage, keeps the position on the path, and ignores an unknown step', () => {
     const progress = moveToStep({ ...emptyProgress, position: 'quorum/check' }, second);
     expect(parseProgress(progress)).toEqual({ ...progress, position: 'quorum/check' });

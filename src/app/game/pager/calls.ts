@@ -1,6 +1,7 @@
 import type { DomainEvent, StatusUpdate } from '#domain';
 import { minutes, ms, type SimTime, seconds } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import type { StatusRequest } from './status-updates.ts';
 
 /** Each call's delay from the start of the outage, and its text key under `room:pager.call`. */
 const userCalls = [
@@ -31,19 +32,27 @@ interface Call {
   readonly params: { readonly users: number };
 }
 
-const MANAGER = 'manager';
+/** The recipient of an estimate. */
+export const MANAGER = 'manager';
 
 /** Returns the ID under which a status update to the caller is logged. */
-export const callerOf = (turn: OutageCallTextKey): string =>
+const callerOf = (turn: OutageCallTextKey): string =>
   [lateCall, ...userCalls].some(([, key]) => key === turn) ? turn : MANAGER;
 
 /** Whether a message only repeats that a known outage continues. */
 export const isReminder = (turn: string): boolean =>
   [...userCalls, ...managerCalls].some(([, key]) => key === turn);
 
-/** Whether a status update answers the call. */
-export const asksForStatus = (turn: OutageCallTextKey): boolean =>
-  callerOf(turn) !== MANAGER || turn === 'howLong';
+/** The manager's calls that a status update can answer. */
+const managerQuestions: Readonly<Partial<Record<OutageCallTextKey, StatusRequest>>> = {
+  howLong: { to: MANAGER, question: 'estimate' },
+  whatWasThat: { to: 'protection', question: 'protection' },
+  twice: { to: 'recurrence', question: 'recurrence' },
+};
+
+/** Returns the status update that a call asks for, if any. */
+export const findStatusRequest = (turn: OutageCallTextKey): StatusRequest | undefined =>
+  callerOf(turn) === MANAGER ? managerQuestions[turn] : { to: turn, question: 'status' };
 
 /**
  * Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. After a

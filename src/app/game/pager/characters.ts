@@ -22,6 +22,7 @@ const callers: Readonly<Record<string, Character>> = {
   whatWasThat: 'manager',
   twice: 'manager',
   report: 'manager',
+  reaction: 'manager',
 };
 
 const reporters: readonly (readonly [RegExp, Character])[] = [

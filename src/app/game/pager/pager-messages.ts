@@ -5,12 +5,14 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { type SimTime, toPlainText } from '#kernel';
 import type { ColleagueMistakeRef } from '#levels';
-import { asksForStatus, callerOf, isReminder, listOutageCalls, type OutageCallTextKey } from './calls.ts';
+import { findStatusRequest, isReminder, listOutageCalls, MANAGER, type OutageCallTextKey } from './calls.ts';
 import { type Character, findSender } from './characters.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
+import { createReactionCard, listReactions } from './manager-reactions.ts';
 import { mergeRepeats, type RepeatableMessage } from './merge-repeats.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
 import { listProductionEvents } from './production-events.ts';
+import type { StatusRequest } from './status-updates.ts';
 import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
@@ -32,8 +34,8 @@ export interface PagerMessage extends Pick<RepeatableMessage, 'repeats'> {
   readonly isOutage: boolean;
   /** Whether the trainee may have less than a minute to react. */
   readonly isUrgent?: boolean;
-  /** The recipient of a status update that answers the message. Absent for automatic alerts. */
-  readonly replyTo?: string;
+  /** The status update that the message asks for. Absent for automatic alerts. */
+  readonly request?: StatusRequest | undefined;
 }
 
 /** Selects the optional pager messages: help desk tickets, manager calls and redundancy alerts. */
@@ -53,7 +55,7 @@ export type PagerWorldState = Pick<World, 'events' | 'now' | 'year' | 'generatio
   /** The risks that are open now. A risk alert then omits those that have been removed. */
   readonly openRisks?: readonly string[];
   readonly entities: Pick<World['entities'], 'job'>;
-  readonly goal?: Pick<World['goal'], 'incident'>;
+  readonly goal?: Pick<World['goal'], 'incident' | 'deadlineMs'>;
 };
 
 /** Returns all messages so far, oldest first. It is pure, so it also works on past states. */
@@ -91,7 +93,7 @@ export function createPagerMessageSelector(
   const cache = new Map<string, CacheEntry>();
   let shown: readonly PagerMessage[] = [];
   const toMessage = (alert: Alert, world: PagerWorldState): PagerMessage | null => {
-    const id = alert.turn === '' ? String(alert.event.id) : `${alert.event.id}.${alert.turn}`;
+    const id = [alert.event.id, alert.turn || [], alert.number ?? []].flat().join('.');
     const narrowed = withOpenRisks(alert.event, world);
     const key = narrowed.type === 'risk.began' ? `${id} ${narrowed.data.reasons}` : id;
     const cached = cache.get(key);
@@ -104,11 +106,12 @@ export function createPagerMessageSelector(
     const { type } = alert.event;
     const kind = {
       isTicket: alert.turn === 'ticket',
-      isOutage: type === 'users.lost',
+      isOutage: type === 'users.lost' && alert.turn !== 'reaction',
       ...((type === 'power.overloaded' || type === 'breaker.tripped') && { isUrgent: true }),
     };
     const { event, at, turn } = alert;
-    const needsDecision = (card?.tone === 'alarm' || card?.tone === 'warning') && !isReminder(turn);
+    const needsDecision =
+      (card?.tone === 'alarm' || card?.tone === 'warning') && !isReminder(turn) && turn !== 'reaction';
     const message = card && {
       id,
       at,
@@ -117,7 +120,7 @@ export function createPagerMessageSelector(
       sender: findSender(turn, event),
       ...card,
       ...kind,
-      ...recipientOf(alert),
+      request: findRequest(alert),
     };
     cache.set(key, { event, message });
     return message;
@@ -149,7 +152,9 @@ const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolea
 interface Alert {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket' | 'complaint';
+  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket' | 'complaint' | 'reaction';
+  /** Distinguishes alerts that have the same event and `turn`. */
+  readonly number?: number;
   /** Placeholder values for the message text. */
   readonly params?: Readonly<Record<string, string | number>>;
 }
@@ -169,7 +174,7 @@ function listAlerts(
   world: PagerWorldState,
   { hasManager = false, isShift = false, monitoring = 'full', describeMistake }: PagerOptions,
 ): readonly Alert[] {
-  const { now } = world;
+  const { now, goal } = world;
   const events = (world.year === undefined ? eventsSinceRunStart : listProductionEvents)(world.events);
   const hasLateCalls = world.year !== undefined || (isShift && world.goal?.incident?.isRealTime === true);
   const networkAlerts = listNetworkStatusChanges(events).map(
@@ -189,6 +194,7 @@ function listAlerts(
     ...listOutageCalls(events, now, { hasManager, hasLateCalls }, world.goal?.incident?.updates).filter(
       (call) => world.year === undefined || !isAboutMaintenance(call),
     ),
+    ...(hasManager && goal !== undefined ? listReactions({ ...world, goal }) : []),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
     ...listComplaintReports(world.year === undefined ? world.events : events, now).map(
       (alert): Alert => ({ ...alert, turn: 'complaint' }),
@@ -226,11 +232,13 @@ const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly Do
   type === 'users.restored' &&
   events.some((other) => other.type === 'users.mailMissing' && other.at === at && other.subject === subject);
 
-function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
-  if (turn === '') return event.type === 'users.lost' ? { replyTo: 'reception' } : {};
-  if (turn === 'silent' || turn === 'heard' || turn === 'complaint') return {};
-  if (turn !== 'ticket' && !asksForStatus(turn)) return {};
-  return { replyTo: turn === 'ticket' ? ticketIdOf(event) : callerOf(turn) };
+function findRequest({ event, turn }: Alert): StatusRequest | undefined {
+  if (turn === '') return event.type === 'users.lost' ? { to: 'reception', question: 'status' } : undefined;
+  if (turn === 'ticket') return { to: ticketIdOf(event), question: 'status' };
+  // After a missed estimate, the manager asks for a new one.
+  if (turn === 'reaction')
+    return event.type === 'users.lost' ? { to: MANAGER, question: 'estimate' } : undefined;
+  return turn === 'silent' || turn === 'heard' || turn === 'complaint' ? undefined : findStatusRequest(turn);
 }
 
 /** The jobs whose end does not simply mean success. */
@@ -261,6 +269,7 @@ function createCard(
       body: translate(`room:pager.complaint.${text}.body`, params),
     };
   }
+  if (turn === 'reaction') return createReactionCard(params, translate);
   const isRecovery = turn === 'heard';
   const key = isRecovery ? ('room:pager.networkHeard' as const) : (`room:pager.call.${turn}` as const);
   return {

@@ -3,6 +3,9 @@ import { toChallengeId } from '#session/activities';
 import { findNextStep, hasMovedPast, isStepCompleted, type PathStep, selectSteps } from './learning-path.ts';
 import type { Progress } from './progress.ts';
 
+/** The labs of the core course in 1.0.0, by the lab that has taken their place. */
+const FORMER_LABS: Readonly<Record<string, string>> = { '75-one-technician': '36-fifteen-minutes' };
+
 /** A year belongs to the module of its challenge. */
 function toCoreSteps(id: string): readonly PathStep[] {
   const challengeId = toChallengeId(id);
@@ -10,6 +13,7 @@ function toCoreSteps(id: string): readonly PathStep[] {
     ...step,
     ...(challengeId && { id, kind: 'firstQuarter' }),
     isCore: true,
+    formerId: FORMER_LABS[id],
   }));
 }
 
@@ -27,6 +31,10 @@ export const hasSeenFirstFailover = (progress: Progress): boolean =>
 
 const findCoreStep = (stepId: string | undefined) => coreSteps.find(({ id }) => id === stepId);
 
+/** Finds the step for an ID in stored progress, which can be that of a replaced lab. */
+const findStoredStep = (stepId: string | undefined) =>
+  coreSteps.find(({ id, formerId = id }) => id === stepId || formerId === stepId);
+
 /**
  * Whether the trainee follows the core course, as everyone does until they move to a step of a track or complete a
  * lab of one. With `stepId`, that step must also be part of the core.
@@ -34,14 +42,14 @@ const findCoreStep = (stepId: string | undefined) => coreSteps.find(({ id }) => 
 export function followsCore({ position, shortCoursePosition, levels }: Progress, stepId?: string): boolean {
   const isNewcomer =
     position === undefined &&
-    Object.entries(levels).every(([id, { wins }]) => wins === 0 || findCoreStep(id));
-  const isInCore = isNewcomer || findCoreStep(shortCoursePosition) !== undefined;
+    Object.entries(levels).every(([id, { wins }]) => wins === 0 || findStoredStep(id));
+  const isInCore = isNewcomer || findStoredStep(shortCoursePosition) !== undefined;
   return isInCore && (stepId === undefined || findCoreStep(stepId) !== undefined);
 }
 
 const atCorePosition = (progress: Progress): Progress => ({
   ...progress,
-  position: (findCoreStep(progress.shortCoursePosition) ?? coreSteps[0])?.id ?? '',
+  position: (findStoredStep(progress.shortCoursePosition) ?? coreSteps[0])?.id ?? '',
 });
 
 /** Returns the next incomplete step of the core course. Skipped steps come last. */

@@ -13,6 +13,8 @@ export interface PathStep {
   readonly module: ModuleIndexEntry;
   /** Whether the step is offered as part of the core course. */
   readonly isCore?: true;
+  /** The lab that this step of the core course has replaced. Completing either one completes the step. */
+  readonly formerId?: string | undefined;
 }
 
 export const getModuleStep = (module: ModuleIndexEntry, kind: ModulePart): PathStep => ({
@@ -33,8 +35,8 @@ export function getStepRoute({ id, kind, module }: PathStep): Route {
   return kind === 'lab' ? { screen: 'briefing', levelId: id } : moduleRoute(module.id, kind);
 }
 
-export const isStepCompleted = (progress: Progress, { id }: PathStep): boolean =>
-  getLevelProgress(progress, id).wins > 0 || progress.steps?.includes(id) === true;
+export const isStepCompleted = (progress: Progress, { id, formerId = id }: PathStep): boolean =>
+  [id, formerId].some((one) => getLevelProgress(progress, one).wins > 0 || progress.steps?.includes(one));
 
 /** Lists the steps that a module's progress counts. Once the required steps are completed, no lab is left open. */
 export function listCountedSteps(progress: Progress, module: ModuleIndexEntry): readonly PathStep[] {

@@ -232,7 +232,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
     mailLoss: ['repair'],
     page: ['database-repair'],
   },
-  'on-call/priorities': { lab: [36, 37, 38, 49] },
+  'on-call/priorities': { lab: [36, 37, 38, 49, 75] },
   'on-call/alerts': { unsafe: ['noNeedlessCalls'], cause: ['falseAlarm'], lab: [40] },
   'on-call/threshold': { weakness: ['failoverOff', 'failoversUnlimited'], page: ['failover-limits'] },
   'design-challenges/shared-parts': { lab: [55, 56, 57, 58, 59, 60] },

@@ -1,7 +1,7 @@
 import type { World } from '#domain';
 import { eventsSinceRunStart, WRAP_UP_MS } from '#domain/selectors';
 import { t } from '#i18n';
-import { findFutileMove, findVersionMismatch } from '#session';
+import { findFutileMove, findVersionMismatch, listStatusOutcomes } from '#session';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 
 /** Describes lapses in handling the incident that a replay cannot measure in user-minutes. */
@@ -17,6 +17,13 @@ export function listProcessNotes(world: World): readonly string[] {
     ['debrief:mistakes.versionMismatch', findVersionMismatch(world)],
     ['debrief:mistakes.futileMove', findFutileMove(world)],
   ] as const;
+  const outcomes = listStatusOutcomes(world);
+  const falseClaims = (['estimateMissed', 'wasNotProtected'] as const).flatMap((outcome) => {
+    const first = outcomes.find((one) => one.outcome === outcome);
+    if (first === undefined) return [];
+    const time = formatSimulatedClock(world, first.update.at);
+    return t(`debrief:mistakes.${outcome}`, { time, minutes: first.minutes });
+  });
   const { wrapUpFrom, endedAt } = world.goal;
   const hasExpired = wrapUpFrom !== null && endedAt !== null && endedAt - wrapUpFrom >= WRAP_UP_MS;
   return [
@@ -24,6 +31,7 @@ export function listProcessNotes(world: World): readonly string[] {
       failure === undefined ? [] : t(key, { ...failure, time: formatSimulatedClock(world, failure.at) }),
     ),
     ...(premature === undefined ? [] : [t('debrief:mistakes.prematureUpdate', premature)]),
+    ...falseClaims,
     ...(count === 0 ? [] : [t('debrief:mistakes.needlessVisits', { count })]),
     ...(hasExpired ? [t('debrief:mistakes.closedAutomatically', { minutes: WRAP_UP_MS / 60_000 })] : []),
   ];

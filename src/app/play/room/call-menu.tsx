@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { faultTargetName } from '#content';
 import { type FaultKind, type PortId, serviceFees, type World } from '#domain';
-import { listTechnicianCallOptions } from '#domain/selectors';
+import { getVisitMs, listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
 import { getLevelActivity, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
@@ -93,6 +93,11 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
         }))}
         onChange={setTargetIndex}
       />
+      {kind !== undefined && (
+        <p className="app-text">
+          {t('room:call.duration', { count: Math.ceil(getVisitMs(world, kind) / 60_000) })}
+        </p>
+      )}
     </ModalForm>
   );
 }

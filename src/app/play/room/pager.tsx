@@ -156,13 +156,12 @@ const Message = memo(function Message({ game, message, isOutdated, startsAtMs }:
           })}
         </p>
       )}
-      {message.replyTo !== undefined && (
+      {message.request !== undefined && (
         <PagerReply
           session={game.session}
           canReply={game.can.controls && !isOutdated}
-          to={message.replyTo}
-          name={message.title}
-          since={message.at}
+          request={message.request}
+          message={message}
         />
       )}
     </Card>

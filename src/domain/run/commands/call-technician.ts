@@ -24,11 +24,15 @@ interface VisitEvent extends QueuedEvent {
   readonly hit: string;
 }
 
+/** Returns how long the technician needs for a report of this fault. */
+export const getVisitMs = (world: World, fault: FaultKind): number =>
+  world.timing.technicianMs ?? faultSpecs[fault].visitMs ?? 0;
+
 /** Returns the technician's visit that is in progress. */
 export function findTechnicianVisit(world: World): TimeSpan | undefined {
   const entry = world.queue.find(({ to, event }) => to === 'faults' && event.type === 'VISIT');
   if (entry === undefined) return undefined;
-  const { visitMs = 0 } = faultSpecs[(entry.event as VisitEvent).faultKind];
+  const visitMs = getVisitMs(world, (entry.event as VisitEvent).faultKind);
   return { startedAt: entry.at - visitMs, endsAt: entry.at };
 }
 
@@ -59,7 +63,7 @@ export const callTechnician: CommandSpec<CallTechnician> = {
   execute(tx, { fault, target }) {
     const hit = assertDefined(findAffectedObjectName(tx.world, fault, target) ?? undefined);
     const visit: VisitEvent = { type: 'VISIT', faultKind: fault, hit };
-    const visitMs = faultSpecs[fault].visitMs ?? 0;
+    const visitMs = getVisitMs(tx.world, fault);
     tx.emit('technician.called', hit, { faultKind: fault, hit, minutes: visitMs / 60_000 });
     tx.schedule('faults', visit, visitMs);
     // The repair phase starts with the call, so the ledger must be updated now.

@@ -7,16 +7,16 @@ import { beginClosing, isWrappingUp } from '../closing.ts';
 import { countAllAffectedUsers } from '../downtime.ts';
 import { scheduleFaultWarnings } from '../faults/fault-warnings.ts';
 import {
+  answersByQuestion,
   type CauseKind,
   causeKinds,
   type Diagnosis,
   type Evidence,
   evidenceSources,
-  incidentStatuses,
   MAX_DIAGNOSES,
   type StatusUpdate,
 } from './incident.ts';
-import { isShift, updateIncident, updateShift } from './incident-state.ts';
+import { isShift, listUnfixedRequiredCauseIds, updateIncident, updateShift } from './incident-state.ts';
 
 /** These limits keep a case within the suspend data of SCORM 1.2. */
 export const MAX_EVIDENCE = 8;
@@ -127,9 +127,13 @@ const unpinEvidence: CommandSpec<UnpinEvidence> = {
     })),
 };
 
+const isAtRisk = (world: World): boolean =>
+  countAllAffectedUsers(world) + world.ledger.riskReasons.length + listUnfixedRequiredCauseIds(world).length >
+  0;
+
 const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
   type: 'postStatusUpdate',
-  schema: () => z.strictObject({ to: identifier(), status: z.enum(incidentStatuses) }),
+  schema: () => z.strictObject({ to: identifier(), status: z.enum(Object.values(answersByQuestion).flat()) }),
   place: 'Pager ▸ Reply',
   query: (world) =>
     runChecks([
@@ -143,10 +147,17 @@ const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
           },
         ),
     ]),
-  execute: (tx, { to, status }) =>
-    updateIncident(tx, ({ updates }) => ({
-      updates: [...updates, { to, status, at: tx.world.now, affected: countAllAffectedUsers(tx.world) }],
-    })),
+  execute(tx, { to, status }) {
+    const { world } = tx;
+    const update: StatusUpdate = {
+      to,
+      status,
+      at: world.now,
+      affected: countAllAffectedUsers(world),
+      ...((status === 'protected' || status === 'exposed') && { wasAtRisk: isAtRisk(world) }),
+    };
+    updateIncident(tx, ({ updates }) => ({ updates: [...updates, update] }));
+  },
 };
 
 /** A level's last setup step can also run at time 0. */

@@ -152,14 +152,26 @@ export interface Evidence {
 
 export const incidentStatuses = ['investigating', 'identified', 'monitoring', 'resolved'] as const;
 
+/** The answers that a status update can give, by the question that the caller asked. The first makes no claim. */
+export const answersByQuestion = {
+  status: incidentStatuses,
+  estimate: ['noEstimate', 'within2', 'within5', 'within10', 'within30'],
+  protection: ['protectionUnknown', 'protected', 'exposed'],
+  recurrence: ['faultUnknown', 'sameFault', 'newFault'],
+} as const;
+
+export type StatusQuestion = keyof typeof answersByQuestion;
+
 /** An answer to a ticket or to the manager. */
 export interface StatusUpdate {
-  /** The ID of the ticket, or `manager`. */
+  /** The ID of the ticket or call. */
   readonly to: string;
-  readonly status: (typeof incidentStatuses)[number];
+  readonly status: (typeof answersByQuestion)[StatusQuestion][number];
   readonly at: SimTime;
   /** The number of users who were affected when the update was sent. */
   readonly affected: number;
+  /** In an answer about protection, whether a risk or a required repair was open when it was sent. */
+  readonly wasAtRisk?: boolean;
 }
 
 /** The trainee's conclusion in an incident report. */

@@ -1,9 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { incidentStatuses, type StatusUpdate } from '#domain';
+import { answersByQuestion, type StatusUpdate } from '#domain';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
-import { isPrematureStatus } from '../../../game/pager/status-updates.ts';
+import type { PagerMessage } from '../../../game/pager/pager-messages.ts';
+import {
+  isAnswerToManager,
+  isPrematureStatus,
+  type StatusRequest,
+} from '../../../game/pager/status-updates.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
@@ -13,31 +18,42 @@ import './incident.css';
 
 interface ReplyProps {
   readonly session: Session;
-  /** The recipient's ID in the run's log, and their display name. */
-  readonly to: string;
-  readonly name: string;
+  readonly request: StatusRequest;
+  readonly message: Pick<PagerMessage, 'title' | 'body' | 'at'>;
 }
 
-/** Shows the latest answer to a pager message, and a button that sends a status update. */
-export function PagerReply(props: ReplyProps & { readonly since: number; readonly canReply: boolean }) {
+/**
+ * Shows the answer to a pager message, and a button that sends one. The manager responds to an answer and holds
+ * the trainee to it, whereas a ticket can be updated as often as its status changes.
+ */
+export function PagerReply(props: ReplyProps & { readonly canReply: boolean }) {
   const { t } = useTranslation('incident');
   const { goal, startsAtMs } = useThrottledWorld(props.session);
   const [isOpen, setOpen] = useState(false);
   if (goal.incident === undefined) return null;
-  const sent = goal.incident.updates.findLast(({ to, at }) => to === props.to && at >= props.since);
+  const { request, message } = props;
+  const answers = goal.incident.updates.filter(({ to, at }) => to === request.to && at >= message.at);
+  const isFinal = request.question !== 'status' && answers.length > 0;
+  const sent = answers.at(isFinal ? 0 : -1);
   return (
     <div className="pager-reply">
-      <p className="incident-note" aria-live="polite">
-        {sent &&
-          t('update.sent', {
-            time: formatClock(startsAtMs + sent.at),
-            text: t(`update.status.${sent.status}`),
-          })}
-      </p>
-      {props.canReply && goal.outcome === 'running' && (
+      <div className="incident-note" aria-live="polite">
+        {sent && (
+          <p>
+            {t('update.sent', {
+              time: formatClock(startsAtMs + sent.at),
+              text: t(`update.status.${sent.status}`),
+            })}
+          </p>
+        )}
+        {sent && isAnswerToManager(sent.status) && (
+          <p className="pager-response">{t(`update.response.${sent.status}`)}</p>
+        )}
+      </div>
+      {props.canReply && !isFinal && goal.outcome === 'running' && (
         <ActionButton
           size="small"
-          aria-label={t('update.replyTo', { name: props.name })}
+          aria-label={t('update.replyTo', { name: message.title })}
           onPress={() => setOpen(true)}
         >
           {t('update.reply')}
@@ -48,25 +64,28 @@ export function PagerReply(props: ReplyProps & { readonly since: number; readonl
   );
 }
 
-function StatusUpdateDialog({ session, to, name, onClose }: ReplyProps & { readonly onClose: () => void }) {
+function StatusUpdateDialog(props: ReplyProps & { readonly onClose: () => void }) {
   const { t } = useTranslation('incident');
-  const [status, setStatus] = useState<StatusUpdate['status']>('investigating');
+  const { session, request, message, onClose } = props;
+  const answers = answersByQuestion[request.question];
+  const [status, setStatus] = useState<StatusUpdate['status']>(answers[0]);
   const isPremature = isPrematureStatus(useThrottledWorld(session), status);
   const submit = () => {
     onClose();
-    submitWithFeedback(session, { type: 'postStatusUpdate', to, status });
+    submitWithFeedback(session, { type: 'postStatusUpdate', to: request.to, status });
   };
   return (
     <ModalForm
       className="incident-form"
-      title={t('update.title', { name })}
+      title={t('update.title', { name: message.title })}
       submitLabel={t('update.send')}
       onSubmit={submit}
       onClose={onClose}
     >
+      <p className="app-text">{message.body}</p>
       <RadioGroupField
-        label={t('update.choose')}
-        options={incidentStatuses.map((id) => ({ id, label: t(`update.status.${id}`) }))}
+        label={t(`update.choose.${request.question}`)}
+        options={answers.map((id) => ({ id, label: t(`update.status.${id}`) }))}
         value={status}
         onChange={setStatus}
       />
