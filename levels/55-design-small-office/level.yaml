@@ -16,7 +16,7 @@ challenge:
   budget: 39000
   targetMinutes: 60
   year:
-    targetMinutes: 55
+    targetMinutes: 65
     quarterlyBudget: 1100
     deliveryHours: 72
     repairDays: 14

@@ -19,7 +19,7 @@ challenge:
   catalog:
     storage-array-mirror: { price: 10000 }
   year:
-    targetMinutes: 35
+    targetMinutes: 45
     quarterlyBudget: 1100
     deliveryHours: 72
     repairDays: 14

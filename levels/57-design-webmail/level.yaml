@@ -21,7 +21,7 @@ challenge:
     building-feed: { failuresPerYear: 0.5 }
     uplink-switch-16: { failuresPerYear: 0.5 }
   year:
-    targetMinutes: 52
+    targetMinutes: 62
     quarterlyBudget: 1100
     deliveryHours: 72
     repairDays: 14

@@ -18,7 +18,7 @@ challenge:
   targetMinutes: 15
   siteFailure: { failuresPerYear: 0.2, repair: 72h }
   year:
-    targetMinutes: 48
+    targetMinutes: 58
     quarterlyBudget: 1100
     deliveryHours: 72
     repairDays: 14

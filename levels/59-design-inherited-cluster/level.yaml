@@ -18,7 +18,7 @@ challenge:
   ownedLicenses: { windowsEnterprise: 2, exchangeEnterprise: 2 }
   virtualServers: [{ activeNode: NODE1 }]
   year:
-    targetMinutes: 55
+    targetMinutes: 65
     quarterlyBudget: 1500
     deliveryHours: 72
     repairDays: 14

@@ -19,7 +19,7 @@ challenge:
   maintenance:
     - { id: hardware-refresh, hoursPerYear: 2900, eachNode: true }
   year:
-    targetMinutes: 30
+    targetMinutes: 40
     quarterlyBudget: 1300
     deliveryHours: 72
     repairDays: 14

@@ -16,9 +16,11 @@ export interface YearProgress extends YearScores {
 
 /** Trainees can see the projector, so a running year omits the faults that have had no effect yet. */
 function toEvent(item: StoryItem, isOver: boolean): YearEvent | null {
-  if (item.kind === 'proposal' || (item.kind === 'change' && item.change.state === 'open')) return null;
+  if (item.kind === 'change' && item.change.state === 'open') return null;
+  if (item.kind === 'proposal' && item.minutes === 0) return null;
   if (item.kind === 'incident' && item.incident.isOpen && item.minutes === 0 && !isOver) return null;
-  const kind = item.kind === 'incident' && item.incident.source === 'change' ? 'change' : item.kind;
+  const isChange = item.kind === 'incident' && item.incident.source === 'change';
+  const kind = item.kind === 'proposal' || isChange ? 'change' : item.kind;
   return { kind, at: item.at, minutes: Math.round(item.minutes * 10) / 10 };
 }
 

@@ -106,7 +106,17 @@ function addYearCommand(sim: Command, invocation: CliInvocation): void {
         '--operator <kind>',
         'scripted applies each stored fix after ten minutes, idle does nothing, and the others add one bad habit to scripted',
       )
-        .choices(['scripted', 'idle', 'wrong-answers', 'no-spares', 'ignores-alerts', 'no-windows'])
+        .choices([
+          'scripted',
+          'idle',
+          'wrong-answers',
+          'always-approves',
+          'always-defers',
+          'always-refuses',
+          'no-spares',
+          'ignores-alerts',
+          'no-windows',
+        ])
         .default('scripted'),
     )
     .option('--design <id>', 'ID of a reference or faulty design', 'solution')

@@ -212,6 +212,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   buyItem: ({ item }) => item,
   returnItem: ({ item }) => item,
   answerProposal: () => '',
+  rollBackChange: () => '',
   diagnoseIncident: ({ component }) => component,
   callConsultant: () => '',
   returnPart: ({ device }) => device,

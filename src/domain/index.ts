@@ -323,6 +323,17 @@ export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './produc
 export { findOutsideFailureEnd } from './production/incidents.ts';
 export { listAnnouncedThreats, MAX_EVENTS_PER_QUARTER } from './production/quarter-events.ts';
 export { getRepairDays, isRepairLate, listRepairTickets } from './production/repair-tickets.ts';
+export {
+  assessRequest,
+  findRequestOfIncident,
+  getBestAnswer,
+  hasRequest,
+  isAnsweredWell,
+  isRevisable,
+  type ProposalAnswer,
+  type RequestedProposal,
+} from './production/request-state.ts';
+export { ROLLBACK_MINUTES } from './production/request-work.ts';
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
 export type { AnnouncedChange, Offer, YearPlan, YearRules } from './production/world.ts';
 export {
@@ -340,6 +351,6 @@ export { getYear, isPlannedYear } from './production/year-state.ts';
 // Names from earlier releases
 
 export * from './deprecated.ts';
-export { listProposals } from './production/proposals.ts';
+export { listProposals, toAnswerCommand } from './production/proposals.ts';
 export { PROPOSAL_FAULT, type ShiftProposalId, shiftProposalIds } from './production/shift-proposals.ts';
 export type { Proposal, ProposalId } from './run/incident/proposal.ts';

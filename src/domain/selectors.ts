@@ -92,6 +92,7 @@ export {
   findDelivery,
   findRebuild,
   isFirmwareUpdating,
+  isRequestWorkRunning,
   listDeliveries,
   listInstallations,
   type TimeSpan,

@@ -242,6 +242,12 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
       type: 'answerProposal',
       proposal: id,
       approve: pick % 2 === 0,
+      ...(pick % 4 === 2 && { inWindow: true as const }),
+    })),
+  rollBackChange: (world) =>
+    [{ id: 'usbDisk' as const }, ...listProposals(world)].map(({ id }) => ({
+      type: 'rollBackChange',
+      proposal: id,
     })),
   diagnoseIncident: ({ year }) =>
     (year?.incidents ?? [{ id: 'incident:1' }]).map(({ id }) => ({

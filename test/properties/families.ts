@@ -238,6 +238,7 @@ const incident = [
   'markYear',
   'endYear',
   'delegateChange',
+  'rollBackChange',
   'buyItem',
   'returnItem',
   'answerProposal',

@@ -1,5 +1,13 @@
-import type { Design, YearRules } from '#domain';
-import { invariant } from '#kernel';
+import {
+  assessRequest,
+  type Design,
+  getYear,
+  hasRequest,
+  type ProposalId,
+  QUARTER_MS,
+  type YearRules,
+} from '#domain';
+import { invariant, ms } from '#kernel';
 import { type CompiledLevel, levelHashOf } from '#levels';
 import { buildYear, createSession, listReferenceDesigns, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
@@ -29,6 +37,13 @@ export function startYear(seed: number, rules: RuleChanges = {}, challengeId = L
   return createSession({ level: { ...level, setup, hash: levelHashOf({ ...level, setup }) }, seed });
 }
 
+/** Starts a year from a level that an earlier release stored, whose proposals are not change requests. */
+export function startEarlierYear(seed: number, rules: RuleChanges = {}): Session {
+  const { level } = startYear(seed, rules);
+  const { followsProtocol: _, ...setup } = level.setup;
+  return createSession({ level: { ...level, setup, hash: levelHashOf({ ...level, setup }) }, seed });
+}
+
 /** The rules of a year without a plan, in which only drives fail. */
 export const quietRules: RuleChanges = {
   quarters: undefined,
@@ -43,3 +58,23 @@ export const quietRules: RuleChanges = {
   deviceRates: {},
   cableRates: {},
 };
+
+/** Starts a year whose only event is a change request of the given kind, and advances to that request. */
+export function startAtRequest(
+  id: ProposalId,
+  kind: ReturnType<typeof assessRequest>,
+  rules: RuleChanges = {},
+): Session {
+  const [empty, quarter] = [[], [{ kind: 'proposal' as const }]].map((events) => ({ changes: [], events }));
+  const quarters = (id === 'networkDriver' ? [empty, quarter] : [quarter, empty]).flatMap((one) => one ?? []);
+  const challengeId = id === 'requireSsl' ? '57-design-webmail' : LAW_FIRM;
+  for (let seed = 1; seed <= 50; seed += 1) {
+    const session = startYear(seed, { ...quietRules, quarters, proposals: [id], ...rules }, challengeId);
+    const findRequest = () => getYear(session.frame().world).proposals.find(hasRequest);
+    while (findRequest() === undefined && session.frame().world.now < 2 * QUARTER_MS)
+      session.advanceTo(session.nextEventAt() ?? ms(2 * QUARTER_MS));
+    const request = findRequest();
+    if (request !== undefined && assessRequest(request) === kind) return session;
+  }
+  throw new Error(`No seed begins with a request for ${id} that is ${kind}.`);
+}

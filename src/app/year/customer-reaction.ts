@@ -22,7 +22,9 @@ function listMemory(lines: readonly StoryLine[]): readonly Remark[] {
   const memory = worst === undefined ? 'survived' : worst.minutes >= NOTICED_MINUTES ? 'outage' : 'brief';
   const values = { minutes: formatMinutes(Math.round(line.minutes)), day: formatDay(line.noticedAt) };
   return [
-    customer(t(`year:reaction.${line.kind === 'ownWork' ? 'ownWork' : memory}`, values)),
+    customer(
+      t(`year:reaction.${line.kind === 'ownWork' || line.kind === 'proposal' ? 'ownWork' : memory}`, values),
+    ),
     { speaker: 'trainee', text: [`${line.title}.`, ...line.notes].join(' ') },
   ];
 }

@@ -6,10 +6,12 @@ import {
   findMaintenanceWindow,
   findOpenChange,
   getYear,
+  hasRequest,
   type IncidentStatus,
   listRepairTickets,
   listYearIncidents,
   needsDiagnosis,
+  type Proposal,
   type World,
 } from '#domain';
 import type { Session } from '#session';
@@ -27,6 +29,7 @@ import { formatDollars } from '../shell/design-scores-text.ts';
 import { EndYearButton } from './end-year-button.tsx';
 import { listRecoverySteps } from './findings.ts';
 import { explainRepair, toProblem } from './repair-text.ts';
+import { RequestCard } from './request-card.tsx';
 import { describeDiagnosis } from './story-text.ts';
 import { describeChange, formatDay, formatDayAndTime, formatIncident } from './year-text.ts';
 
@@ -71,17 +74,9 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
           </p>
         </Card>
       )}
-      {proposals
-        .filter(({ state }) => state === 'open')
-        .map((proposal) => (
-          <ProposalCard
-            key={proposal.id}
-            session={session}
-            proposal={proposal}
-            approvalText={t('quarter.approved')}
-            onAnswer={focusSkipButton}
-          />
-        ))}
+      {proposals.map((proposal) => (
+        <ProposalTask key={proposal.at} session={session} world={world} proposal={proposal} />
+      ))}
       {incidents
         .filter(isFixKnown)
         .toReversed()
@@ -118,6 +113,26 @@ export function QuarterPanel({ game }: { readonly game: Game }) {
           : t('quarter.money', { money: formatDollars(money) })}
       </p>
     </section>
+  );
+}
+
+function ProposalTask(props: {
+  readonly session: Session;
+  readonly world: World;
+  readonly proposal: Proposal;
+}) {
+  const { t } = useTranslation('year');
+  const { session, world, proposal } = props;
+  if (hasRequest(proposal))
+    return <RequestCard session={session} world={world} proposal={proposal} onAnswer={focusSkipButton} />;
+  if (proposal.state !== 'open') return null;
+  return (
+    <ProposalCard
+      session={session}
+      proposal={proposal}
+      approvalText={t('quarter.approved')}
+      onAnswer={focusSkipButton}
+    />
   );
 }
 

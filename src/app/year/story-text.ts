@@ -1,11 +1,16 @@
 import { commandNameKey, describeResourceFailure } from '#content';
 import {
+  assessRequest,
   type ChangeKind,
+  findRequestOfIncident,
+  hasRequest,
   type IncidentStatus,
+  isAnsweredWell,
   isRepairLate,
   listYearIncidents,
   type Proposal,
   proposalSpecs,
+  type RequestedProposal,
   type World,
 } from '#domain';
 import { gradeFaultDiagnosis } from '#domain/selectors';
@@ -37,12 +42,15 @@ export function describeDiagnosis(world: World, incident: IncidentStatus): strin
     : t(`year:story.diagnosis.${gradeFaultDiagnosis(world, diagnosis, incident).grade}`);
 }
 
-const describeDecision = ({ proposal }: IncidentStatus): string =>
-  proposal === null
-    ? ''
-    : t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, {
-        proposal: t(`proposals:change.${proposal}.title`),
-      });
+function describeDecision(world: World, incident: IncidentStatus): string {
+  const { id, proposal } = incident;
+  if (proposal === null) return '';
+  const values = { proposal: t(`proposals:change.${proposal}.title`) };
+  const request = findRequestOfIncident(world, incident)?.request;
+  if (request !== undefined)
+    return t(`year:story.${request.incident === id ? 'afterApproval' : 'afterNotice'}`, values);
+  return t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, values);
+}
 
 function describeIncident(world: World, incident: IncidentStatus, minutes: number): Description {
   const { isOpen, isSuperseded, proposal, source, at, repairedAt, outageAt } = incident;
@@ -51,7 +59,7 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
   return {
     title: formatIncident(incident),
     notes: [
-      describeDecision(incident),
+      describeDecision(world, incident),
       outageAt !== null && outageAt - at >= DAY_MS
         ? t('year:story.latent', { day: formatDay(outageAt) })
         : '',
@@ -68,12 +76,30 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
   };
 }
 
+function describeRequest(proposal: RequestedProposal, isOver: boolean): readonly string[] {
+  const { id, request } = proposal;
+  const { progress, isRevised } = request;
+  const assessment = assessRequest(proposal);
+  const hasSetback = progress === 'overtaken' || progress === 'aborted' || progress === 'undone';
+  return [
+    isRevised ? t('year:story.request.revised') : '',
+    hasSetback ? t(`year:story.request.${progress}`) : '',
+    isOver ? t(`year:story.request.${assessment}`) : '',
+    isOver && assessment === 'needless' ? t(`proposals:change.${id}.needless`) : '',
+    isOver && assessment === 'unsafe' ? t(`proposals:change.${id}.lesson`) : '',
+  ];
+}
+
 /** Until the year is over, the story does not say whether a decision was right. */
-function describeProposal({ id, state }: Proposal, isOver: boolean): Description {
-  const isRight = proposalSpecs[id].isGood === (state === 'approved');
+function describeProposal(proposal: Proposal, isOver: boolean): Description {
+  const { id, state } = proposal;
+  const isRight = hasRequest(proposal)
+    ? isAnsweredWell(proposal)
+    : proposalSpecs[id].isGood === (state === 'approved');
+  const lessons = isOver ? [t(`proposals:change.${id}.lesson`)] : [];
   return {
     title: t(`year:story.proposal.${state}`, { proposal: t(`proposals:change.${id}.title`) }),
-    notes: isOver ? [t(`proposals:change.${id}.lesson`)] : [],
+    notes: hasRequest(proposal) ? describeRequest(proposal, isOver) : lessons,
     tone: !isOver ? 'neutral' : isRight ? 'good' : 'warning',
     isPlanned: true,
   };
@@ -100,7 +126,7 @@ function explainFullLogDrive(world: World, { at }: StoryItem): readonly string[]
     .filter((one) => ['tapeDrive', 'storeLeftDismounted'].includes(one.faultKind) && wasPresentAt(one, at))
     .flatMap((one) => [
       t('year:story.backupsStopped', { day: formatDay(one.at), fault: formatIncident(one) }),
-      describeDecision(one),
+      describeDecision(world, one),
     ]);
   return [t('year:story.fullLogDriveCause'), ...origins];
 }
@@ -148,6 +174,7 @@ export function listStoryLines(world: World): readonly StoryLine[] {
     .filter((item) => isOver || item.kind !== 'incident' || isKnown(item.incident))
     .map((item) => {
       const { notes, ...description } = describe(world, item, isOver);
+      const origins = item.kind === 'proposal' ? [] : describeOrigin(findOrigin(item.entries));
       const consequence = item.kind === 'incident' ? findConsequence(world, item.incident, story) : undefined;
       return {
         id: item.id,
@@ -157,9 +184,7 @@ export function listStoryLines(world: World): readonly StoryLine[] {
         minutes: item.minutes,
         ...description,
         ...(consequence?.isHarmful && description.tone === 'good' && { tone: 'warning' as const }),
-        notes: [...describeOrigin(findOrigin(item.entries)), ...notes, consequence?.text ?? ''].filter(
-          Boolean,
-        ),
+        notes: [...origins, ...notes, consequence?.text ?? ''].filter(Boolean),
       };
     });
 }

@@ -52,7 +52,7 @@ const COMMANDS_BY_ROLE: Readonly<Record<Exclude<TeamRole, 'operator'>, readonly 
     'setTermination',
     'setZones',
   ],
-  lead: ['answerProposal', 'closeIncident', 'postStatusUpdate', 'unpinEvidence'],
+  lead: ['answerProposal', 'closeIncident', 'postStatusUpdate', 'rollBackChange', 'unpinEvidence'],
 };
 
 export const getCommandRole = (type: Command['type']): TeamRole =>

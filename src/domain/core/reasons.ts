@@ -547,6 +547,8 @@ export const reasonCodes = [
   'year.notReturnable',
   'year.noDiagnosisDue',
   'year.notDelegable',
+  'year.notDeferrable',
+  'year.noRollback',
   'year.notLost',
   // design challenges
   'design.notAChallenge',

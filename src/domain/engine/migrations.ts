@@ -81,7 +81,8 @@ const migrateToVersion14: Migration = (old) => old;
 
 /**
  * Version 15 adds only optional fields. A migrated run has no `beganUnder` and recorded none of the new
- * safeguards, so the stricter checks do not apply to it.
+ * safeguards, so the stricter checks do not apply to it. For the same reason, a migrated year gets no change
+ * requests, and keeps the proposals that its seed had.
  */
 const migrateToVersion15: Migration = (old) => old;
 

@@ -47,17 +47,20 @@ const lacksServicePack = (world: World, name: string): boolean => {
 
 const getServicePassword = (world: World): string => findClusterServiceAccount(world)?.password ?? '';
 
+/** Restarts the running ones among these nodes at the same time. */
+export function restartNodes(tx: Tx, nodes: readonly string[]): void {
+  for (const node of nodes) {
+    const command = { type: 'restartComputer', node } as const;
+    if (restartComputer.query(tx.world, command).ok) restartComputer.execute(tx, command);
+  }
+}
+
 const changeSpecs: Readonly<Record<ChangeKind, ChangeSpec>> = {
   // Automatic Updates restarts all remaining nodes at the same time.
   windowsUpdates: {
     due: [7, 10],
     isPending: (_world, node, { started }) => !started.includes(node),
-    enforce(tx, { pendingNodes }) {
-      for (const node of pendingNodes) {
-        const command = { type: 'restartComputer', node } as const;
-        if (restartComputer.query(tx.world, command).ok) restartComputer.execute(tx, command);
-      }
-    },
+    enforce: (tx, { pendingNodes }) => restartNodes(tx, pendingNodes),
   },
   // A colleague runs Setup on the first node that allows it, and does not continue (F2-27).
   servicePack: {

@@ -8,6 +8,7 @@ import { type YearMark, yearMarks } from './event-kinds.ts';
 import { listYearIncidents, needsDiagnosis } from './incident-status.ts';
 import { answerProposal } from './proposals.ts';
 import { cancelContract, closeReview } from './quarters.ts';
+import { rollBackChange } from './request-work.ts';
 import { changeStock, countInStock, findOffer, serviceFees, spend } from './spending.ts';
 import { awardDowntimeMedal } from './year-scores.ts';
 import { getYear, updateYear, withItemChanged } from './year-state.ts';
@@ -156,6 +157,7 @@ export const yearCommands = {
   buyItem,
   returnItem,
   answerProposal,
+  rollBackChange,
   diagnoseIncident,
   callConsultant,
 };

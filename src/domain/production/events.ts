@@ -19,6 +19,15 @@ export interface ProductionEvents {
   /** The fault that follows from a shift's proposal has occurred. */
   'shift.problemReported': { proposal: string };
   'year.proposed': { proposal: string };
+  /** The colleague has replaced a change request with one that has a safe plan. */
+  'year.requestRevised': { proposal: string };
+  /** The colleague has taken the virtual servers offline, to test a change or to roll it back. */
+  'year.workStarted': { minutes: number };
+  'year.workEnded': { proposal: string };
+  /** The trainee has brought a virtual server online during the test. */
+  'year.workAborted': { proposal: string };
+  /** The change has caused a fault, and the colleague offers a rollback. */
+  'year.workFailed': { proposal: string };
   /** The last maintenance window before a change is due has opened. */
   'year.lastWindow': { change: string };
   'year.changeDone': { change: string };

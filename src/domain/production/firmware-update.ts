@@ -1,7 +1,7 @@
 import { minutes } from '#kernel';
 import { groupState } from '../cluster/states.ts';
 import type { Tx } from '../core/tx.ts';
-import { isFirmwareUpdating } from '../repair/pending-repairs.ts';
+import { isFirmwareUpdating, isRequestWorkRunning } from '../repair/pending-repairs.ts';
 import { FIRMWARE_MS, findOpenChange } from './changes.ts';
 import { listEvsGroups } from './event-pool.ts';
 
@@ -9,7 +9,7 @@ import { listEvsGroups } from './event-pool.ts';
 export function settleFirmwareUpdate(tx: Tx): void {
   const { world } = tx;
   const change = findOpenChange(world);
-  if (change?.kind !== 'firmware') return;
+  if (change?.kind !== 'firmware' || isRequestWorkRunning(world)) return;
   const isReady = listEvsGroups(world).every((group) => groupState(world, group) === 'Offline');
   if (isReady === isFirmwareUpdating(world)) return;
   const data = { minutes: FIRMWARE_MS / minutes(1) };

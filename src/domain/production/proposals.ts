@@ -6,8 +6,10 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { updateShift } from '../run/incident/incident-state.ts';
 import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
+import { answerRequest } from './change-requests.ts';
 import { proposalSpecs } from './event-pool.ts';
 import { beginIncident, listPossibleFaults } from './incidents.ts';
+import { findRequest, hasRequest, type ProposalAnswer } from './request-state.ts';
 import { selectEvenly } from './weighted-choice.ts';
 import { isPlannedYear, updateYear, withItemChanged } from './year-state.ts';
 
@@ -45,19 +47,44 @@ interface AnswerProposal {
   readonly type: 'answerProposal';
   readonly proposal: string;
   readonly approve: boolean;
+  /** Defers an approved change request to the next maintenance window. */
+  readonly inWindow?: true | undefined;
 }
+
+/** Only a change request can wait for a window. Any other proposal is approved instead. */
+export const toAnswerCommand = (proposal: Proposal, answer: ProposalAnswer): AnswerProposal => ({
+  type: 'answerProposal',
+  proposal: proposal.id,
+  approve: answer !== 'never',
+  ...(answer === 'window' && hasRequest(proposal) && { inWindow: true }),
+});
 
 export const answerProposal: CommandSpec<AnswerProposal> = {
   type: 'answerProposal',
   schema: () =>
-    z.strictObject({ proposal: z.string().check(z.minLength(1), z.maxLength(100)), approve: z.boolean() }),
+    z.strictObject({
+      proposal: z.string().check(z.minLength(1), z.maxLength(100)),
+      approve: z.boolean(),
+      inWindow: z.optional(z.literal(true)),
+    }),
   place: 'Sidebar ▸ Approve or Refuse',
-  query: (world, { proposal }) =>
-    runChecks([() => rejectIf(!isOpen(world, proposal), 'colleague.proposalClosed')]),
-  execute: (tx, { proposal, approve }) => setState(tx, proposal, approve ? 'approved' : 'refused'),
+  query: (world, { proposal, approve, inWindow }) =>
+    runChecks([
+      () => rejectIf(!isOpen(world, proposal), 'colleague.proposalClosed'),
+      () =>
+        rejectIf(
+          inWindow === true && (!approve || findRequest(world, proposal) === undefined),
+          'year.notDeferrable',
+        ),
+    ]),
+  execute(tx, { proposal, approve, inWindow }) {
+    const requested = findRequest(tx.world, proposal);
+    if (requested === undefined) setState(tx, proposal, approve ? 'approved' : 'refused');
+    else answerRequest(tx, requested, inWindow ? 'window' : approve ? 'now' : 'never');
+  },
 };
 
-/** A colleague proposes a change during a year, unless it does not apply to the system. */
+/** A colleague proposes a change during a year from an earlier release, unless it does not apply to the system. */
 export function propose(tx: Tx, id: ProposalId, roll: number): void {
   if (listPossibleFaults(tx.world, proposalSpecs[id].fault).length === 0) return;
   addProposal(tx, id);

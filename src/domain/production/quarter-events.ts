@@ -1,5 +1,6 @@
 import { hours, minutes, type QueuedEvent, shuffled } from '#kernel';
 import { assertDefined } from '../core/checks.ts';
+import { predatesVersion15 } from '../core/rules-version.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import {
@@ -10,6 +11,7 @@ import {
   WEEK_MS,
   WEEKS_PER_QUARTER,
 } from './calendar.ts';
+import { submitRequest } from './change-requests.ts';
 import { announceChange } from './changes.ts';
 import { threatKinds, type YearFaultKind } from './event-kinds.ts';
 import { beginIncident, failHardware, failOutside, listPossibleFaults } from './incidents.ts';
@@ -132,7 +134,8 @@ export function beginEvent(tx: Tx, event: QueuedEvent): void {
   else if (source === 'software') {
     const fault = (event.faultKind as YearFaultKind | null | undefined) ?? takeFromPool(tx, faults, source);
     beginIncident(tx, fault && selectEvenly(listPossibleFaults(tx.world, fault), roll), { source });
-  } else if (source === 'proposal') {
+  } else if (source === 'proposal' && !predatesVersion15(tx.world)) submitRequest(tx, roll);
+  else if (source === 'proposal') {
     const id = takeFromPool(tx, proposals, source);
     if (id !== undefined) propose(tx, id, roll);
   } else failOutside(tx, assertDefined(outside.find((one) => one.source === source)), roll);

@@ -1,6 +1,7 @@
 import { assertDefined } from '../core/checks.ts';
 import type { QueuedEventHandler, Subject } from '../core/subject.ts';
 import type { Tx } from '../core/tx.ts';
+import { enforceNotice, expireRequest, restartAfterNotice, reviseRequest } from './change-requests.ts';
 import { completeChange, enforceChange, remindOfChange, settleChange } from './changes.ts';
 import { yearCommands } from './commands.ts';
 import { settleFirmwareUpdate } from './firmware-update.ts';
@@ -9,6 +10,7 @@ import { beginProposalFault, closeProposal } from './proposals.ts';
 import { beginEvent } from './quarter-events.ts';
 import { cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
 import { announceRepairTicket } from './repair-tickets.ts';
+import { beginWork, endWork, reportFailedWork, settleRequests } from './request-work.ts';
 import { stopRestartLoop, watchRestartLoops } from './restart-loops.ts';
 import { handleShiftEvent } from './shift-proposals.ts';
 import { settleFees } from './spending.ts';
@@ -28,6 +30,13 @@ const onYear: Readonly<Record<string, QueuedEventHandler>> = {
   DRIVE_FAILS: failWornDrive,
   PROPOSAL_DUE: closeProposal,
   PROPOSAL_FAULT: beginProposalFault,
+  REQUEST_EXPIRES: expireRequest,
+  REQUEST_REVISED: reviseRequest,
+  REQUEST_DUE: enforceNotice,
+  NOTICE_RESTARTS: restartAfterNotice,
+  WORK_BEGINS: beginWork,
+  WORK_ENDS: endWork,
+  WORK_FAILED: reportFailedWork,
   LAST_WINDOW: remindOfChange,
   CHANGE_DUE: enforceChange,
   RESTART_LOOP: stopRestartLoop,
@@ -37,6 +46,7 @@ function settleYear(tx: Tx): void {
   if (tx.world.year === undefined) return;
   settleFees(tx);
   settleChange(tx);
+  settleRequests(tx);
   settleFirmwareUpdate(tx);
   watchOutages(tx);
   watchRestartLoops(tx);

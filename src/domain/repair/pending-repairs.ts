@@ -57,3 +57,7 @@ export const findDelivery = (world: World): Delivery | undefined =>
 
 export const isFirmwareUpdating = ({ queue }: World): boolean =>
   queue.some(({ event }) => event.type === 'FIRMWARE_UPDATED');
+
+/** Whether a colleague has the virtual servers offline, to test a change or to roll it back. */
+export const isRequestWorkRunning = ({ queue }: World): boolean =>
+  queue.some(({ to, event }) => to === 'year' && event.type === 'WORK_ENDS');

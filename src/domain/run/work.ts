@@ -8,7 +8,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { findActiveMaintenanceRun } from '../goexchange/agents.ts';
 import { maintenanceEndTime } from '../goexchange/scripts.ts';
-import { findRebuild, isFirmwareUpdating } from '../repair/pending-repairs.ts';
+import { findRebuild, isFirmwareUpdating, isRequestWorkRunning } from '../repair/pending-repairs.ts';
 import { listRaidDisks } from '../repair/raid/raid-sets.ts';
 import { computerState } from '../windows/computers.ts';
 import type { Job } from '../windows/world.ts';
@@ -155,6 +155,11 @@ const readFault: Reader = (world, item) => {
   return item.event.type === 'STRIKE' ? null : readSettling(world, item);
 };
 
+const readYear: Reader = (_, { event }) => {
+  if (event.type === 'WORK_ENDS') return unnamed('colleague');
+  return event.type === 'FIRMWARE_UPDATED' ? unnamed('visit') : null;
+};
+
 const settlingRecipients = [
   ...['cluster', 'membership', 'quorum', 'quorumReview', 'witness', 'interface', 'group', 'risk'],
   ...['drain', 'drainFailback', 'failback', 'nlb', 'nlbHost', 'arp', 'dns', 'loops', 'controllers'],
@@ -166,7 +171,7 @@ const readers: Readonly<Record<string, Reader>> = {
   jobs: readJob,
   goexchange: readMaintenance,
   deliveries: (_, { at }) => ({ ...unnamed('delivery'), id: `delivery:${at}` }),
-  year: (_, { event }) => (event.type === 'FIRMWARE_UPDATED' ? unnamed('visit') : null),
+  year: readYear,
   parts: () => unnamed('installation'),
   drive: readDrive,
   computer: readComputer,
@@ -203,6 +208,7 @@ export function listWork(world: World): readonly Work[] {
 const isPlannedWorkRunning = (world: World): boolean =>
   isColleagueWorking(world) ||
   isFirmwareUpdating(world) ||
+  isRequestWorkRunning(world) ||
   rows(world, 'node').some((node) => findActiveMaintenanceRun(node) !== undefined);
 
 /** Whether a node is on its way back, because of the trainee or because the whole cluster is starting. */

@@ -3,6 +3,8 @@ import {
   getRepairDays,
   getYear,
   getYearScores,
+  hasRequest,
+  isAnsweredWell,
   listYearLapses,
   type World,
   YEAR_MS,
@@ -38,6 +40,8 @@ function listOutages(world: World): readonly Finding[] {
   let excess = downtimeMinutes - targetMinutes;
   for (const item of listYearStory(world).toSorted((a, b) => b.minutes - a.minutes)) {
     if (excess <= 0 || item.minutes === 0) break;
+    // The test of a change that was needed and well timed is not a mistake.
+    if (item.kind === 'proposal' && hasRequest(item.proposal) && isAnsweredWell(item.proposal)) continue;
     excess -= item.minutes;
     const { entries, ...outage } = item;
     findings.push(createFinding({ kind: 'yearOutage', outage }, { at: entries[0]?.from ?? item.at }));

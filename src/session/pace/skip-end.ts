@@ -42,7 +42,7 @@ export interface Skip {
 const STAGES =
   /^(computer|service|node|regroup|quorum|link|interface|network|group|resource|exchange|users|mail|risk|fault)\./;
 /** A year's review, the last window for a change, and a proposal interrupt any skip. */
-const QUESTIONS = /^(year\.(reviewOpened|lastWindow|proposed)|shift\.proposed)$/;
+const QUESTIONS = /^(year\.(reviewOpened|lastWindow|proposed|requestRevised|workFailed)|shift\.proposed)$/;
 /** News that gives the trainee something to do, unless they are waiting for something else. */
 const NEWS =
   /^(objective\.met|year\.outsideFailureEnded|ups\.powerRestored|site\.restored|node\.quarantineEnded)$/;

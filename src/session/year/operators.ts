@@ -1,9 +1,17 @@
-import { type IncidentStatus, type ProposalId, proposalSpecs, type World } from '#domain';
+import {
+  getBestAnswer,
+  hasRequest,
+  type IncidentStatus,
+  type Proposal,
+  type ProposalAnswer,
+  proposalSpecs,
+  type World,
+} from '#domain';
 import { hasOutage } from '../pace/automatic-pace.ts';
 
 /** The decisions of a simulated administrator. */
 export interface Operator {
-  approves(proposal: ProposalId): boolean;
+  answers(proposal: Proposal): ProposalAnswer;
   /** Whether the operator applies the incident's stored fix. */
   repairs(incident: IncidentStatus, world: World): boolean;
   /** Present if the operator orders each part only after it has failed. */
@@ -12,15 +20,26 @@ export interface Operator {
   readonly ignoresWindows?: true;
 }
 
-/** Approves only the good proposals, and repairs everything. */
+function chooseAnswer(proposal: Proposal): ProposalAnswer {
+  if (hasRequest(proposal)) return getBestAnswer(proposal);
+  return proposalSpecs[proposal.id].isGood ? 'now' : 'never';
+}
+
+/** Answers each proposal from what its request shows, and repairs everything. */
 export const scriptedOperator: Operator = {
-  approves: (proposal) => proposalSpecs[proposal].isGood,
+  answers: chooseAnswer,
   repairs: () => true,
 };
 
 /** The scripted operator, each time with one bad habit. */
 export const carelessOperators = {
-  'wrong-answers': { ...scriptedOperator, approves: (proposal) => !proposalSpecs[proposal].isGood },
+  'wrong-answers': {
+    ...scriptedOperator,
+    answers: (proposal) => (chooseAnswer(proposal) === 'never' ? 'now' : 'never'),
+  },
+  'always-approves': { ...scriptedOperator, answers: () => 'now' },
+  'always-defers': { ...scriptedOperator, answers: () => 'window' },
+  'always-refuses': { ...scriptedOperator, answers: () => 'never' },
   'no-spares': { ...scriptedOperator, buysNoSpares: true },
   'ignores-alerts': {
     ...scriptedOperator,

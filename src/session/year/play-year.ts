@@ -8,6 +8,7 @@ import {
   isPlannedYear,
   listAnnouncedThreats,
   listYearIncidents,
+  toAnswerCommand,
   WEEK_MS,
   type World,
   YEAR_MS,
@@ -17,6 +18,7 @@ import {
   isAnyPartStarting,
   isFirmwareUpdating,
   isGroupBusy,
+  isRequestWorkRunning,
   isTechnicianBusy,
   listRunningCopies,
   rows,
@@ -26,7 +28,7 @@ import { listOpenRisks } from '../open-risks.ts';
 import { hasOutage } from '../pace/automatic-pace.ts';
 import { repairFault } from '../repairs/fault-repairs.ts';
 import { hasSpareFor } from '../repairs/part-repairs.ts';
-import type { Procedure } from '../repairs/procedure.ts';
+import { issue, type Procedure } from '../repairs/procedure.ts';
 import { restoreService } from '../repairs/restore-service.ts';
 import type { Session } from '../session-types.ts';
 import { changeProcedures, failBack } from './change-procedures.ts';
@@ -79,6 +81,8 @@ class Shift {
   work(untilMs: number): void {
     while (this.world.goal.outcome === 'running' && this.world.now < untilMs) {
       this.decide();
+      this.waitForColleague(untilMs);
+      if (this.world.now >= untilMs) return;
       const [task] = this.listTasks()
         .filter(({ key }) => !this.done.has(key))
         .toSorted((a, b) => a.dueAt - b.dueAt);
@@ -104,12 +108,17 @@ class Shift {
   /** Restocks the spares cart at a review, and answers proposals. */
   private decide(): void {
     const { isInReview, proposals } = getYear(this.world);
-    for (const { id, state } of proposals)
-      if (state === 'open')
-        this.submit({ type: 'answerProposal', proposal: id, approve: this.operator.approves(id) });
+    for (const proposal of proposals.filter(({ state }) => state === 'open'))
+      this.submit(toAnswerCommand(proposal, this.operator.answers(proposal)));
     if (!isInReview) return;
     if (!this.operator.buysNoSpares) this.restock();
     this.submit({ type: 'startQuarter' });
+  }
+
+  private waitForColleague(untilMs: number): void {
+    if (!isRequestWorkRunning(this.world)) return;
+    this.waitWhile(isRequestWorkRunning, untilMs);
+    this.waitWhile(isInTransition, Math.min(untilMs, this.world.now + TRANSITION_TIMEOUT_MS));
   }
 
   private restock(): void {
@@ -179,7 +188,16 @@ class Shift {
       const dueAt = began + RESPONSE_MS + attempt * attempt * RETRY_MS;
       return { key: `${began}#${attempt}`, dueAt, start: (now) => this.repair(now) };
     });
-    const repairs = [...incidents, ...outages, ...this.listDailyChecks()];
+    const rollbacks = getYear(world)
+      .proposals.filter(({ request }) => request?.progress === 'failed')
+      .map(
+        ({ id }): Task => ({
+          key: `rollback ${id}`,
+          dueAt: world.now,
+          start: (now) => issue(now, { type: 'rollBackChange', proposal: id }),
+        }),
+      );
+    const repairs = [...rollbacks, ...incidents, ...outages, ...this.listDailyChecks()];
     const change = findOpenChange(world);
     if (change === undefined) return repairs;
     const window = findMaintenanceWindow(change.dueAt - WEEK_MS);
@@ -205,6 +223,7 @@ class Shift {
       this.waitWhile(isWorkRunning);
       this.waitWhile(isInTransition, this.world.now + TRANSITION_TIMEOUT_MS);
       this.waitWhile(isFirmwareUpdating);
+      this.waitForColleague(YEAR_MS);
     }
   }
 }

@@ -1,6 +1,7 @@
 import {
   type AnnouncedChange,
   type BudgetEntry,
+  findRequestOfIncident,
   getYear,
   type IncidentStatus,
   listBudgetEntries,
@@ -16,7 +17,7 @@ type UnlistedCause = 'ownWork' | 'fullLogDrive' | 'other';
 
 /** One thing that happened in a year, with the minutes of the downtime budget that it used. */
 export type StoryEvent = { readonly id: string; readonly at: number; readonly minutes: number } & (
-  | { readonly kind: 'incident'; readonly incident: IncidentStatus }
+  | { readonly kind: 'incident'; readonly incident: IncidentStatus; readonly proposal?: Proposal }
   | { readonly kind: 'change'; readonly change: AnnouncedChange }
   | { readonly kind: 'proposal'; readonly proposal: Proposal }
   | { readonly kind: UnlistedCause }
@@ -54,17 +55,16 @@ export function listYearStory(world: World): readonly StoryItem[] {
   const events: readonly StoryItem[] = [
     ...listYearIncidents(world).map((incident): StoryItem => {
       const { id, at } = incident;
-      return { id, at, ...costOf(id), kind: 'incident', incident };
+      const proposal = findRequestOfIncident(world, incident);
+      return { id, at, ...costOf(id), kind: 'incident', incident, ...(proposal && { proposal }) };
     }),
-    ...getYear(world).proposals.map(
-      (proposal): StoryItem => ({
-        id: proposal.id,
-        at: proposal.at,
-        ...toCost([]),
-        kind: 'proposal',
-        proposal,
-      }),
-    ),
+    ...getYear(world).proposals.map((proposal): StoryItem => {
+      const { id, at, request } = proposal;
+      const work = entries.filter(
+        ({ cause }) => cause.kind === 'command' && request?.commands.includes(cause.seq),
+      );
+      return { id: request?.isRevised ? `${id}:${at}` : id, at, ...toCost(work), kind: 'proposal', proposal };
+    }),
     // The electrician's work appears as an incident once it has begun.
     ...getYear(world)
       .changes.filter(({ kind, state }) => kind !== 'powerWork' || state === 'open')
@@ -73,7 +73,7 @@ export function listYearStory(world: World): readonly StoryItem[] {
         return { id, at, ...costOf(id), kind: 'change', change };
       }),
   ];
-  const rest = entries.filter((entry) => !events.some(({ id }) => id === getFault(entry)));
+  const rest = entries.filter((entry) => !events.some((event) => event.entries.includes(entry)));
   const filledAt = world.events.flatMap(({ type, at }) => (type === 'exchange.logDriveFull' ? at : []));
   const getCause = ({ cause, from }: BudgetEntry): UnlistedCause => {
     if (cause.kind === 'command') return 'ownWork';

@@ -24,7 +24,7 @@ import { listWarnings } from '../../../src/app/year/warnings.ts';
 import { getYearVerdict } from '../../../src/app/year/year-text.ts';
 import { yearSchema } from '../../../src/levels/challenge/year-schema.ts';
 import { startPacedRun } from '../../support/paced-run.ts';
-import { startYear } from '../../support/years.ts';
+import { startEarlierYear, startYear } from '../../support/years.ts';
 
 beforeAll(async () => {
   await initI18n('en');
@@ -208,19 +208,19 @@ it('names the switch without a UPS when a power failure interrupts users', () =>
 
 it('traces a full log drive to the proposal that stopped the backups', () => {
   const quarters = [{ ...empty, events: [{ kind: 'proposal' as const }] }, empty, empty, empty];
-  const session = startYear(1, { quarters, proposals: ['dismountPublicStore'] });
+  const session = startEarlierYear(1, { quarters, proposals: ['dismountPublicStore'] });
   while (getYear(worldOf(session)).proposals.length === 0)
     session.advanceTo(session.nextEventAt() ?? expect.fail());
   act(session, { type: 'answerProposal', proposal: 'dismountPublicStore', approve: true }, 21 * DAY_MS);
   const line = listStoryLines(worldOf(session)).find(({ kind }) => kind === 'fullLogDrive');
-  expect(line?.notes.join()).toContain('you approved: Dismount the public folder store');
+  expect(line?.notes.join()).toContain('you approved: Retire the public folders');
 });
 
 it('can be ended early only after the downtime has ruled out a medal', () => {
   const session = start();
-  act(session, takeOffline, hours(2));
+  act(session, takeOffline, minutes(3 * getYear(worldOf(session)).rules.targetMinutes - 1));
   expect(session.query({ type: 'endYear' })).toMatchObject({ reason: 'year.notLost' });
-  wait(session, hours(1));
+  wait(session, minutes(2));
   act(session, { type: 'endYear' });
   expect(session.report()).toMatchObject({ outcome: 'lost', medal: 'none' });
   expect(getYearVerdict(worldOf(session))).toBe('endedEarly');

@@ -29,7 +29,7 @@ const reporters: readonly (readonly [RegExp, Character])[] = [
   [/^users\.(lost|restored|connected)$/, 'reception'],
   [/^users\.mailMissing$/, 'helpDesk'],
   [/^(technician\.|part\.(ordered|delivered)$)/, 'technician'],
-  [/^colleague\./, 'colleague'],
+  [/^(colleague\.|year\.(proposed|request|work))/, 'colleague'],
 ];
 
 /** Returns the person who sends a message, or undefined if it comes from monitoring or is a level's own ticket. */

@@ -257,6 +257,7 @@ const commandsByPlace = {
     'diagnoseIncident',
     'endYear',
     'delegateChange',
+    'rollBackChange',
   ],
   'event-viewer': ['pinEvidence', 'unpinEvidence'],
 } as const satisfies { readonly [P in Place]?: readonly CommandType[] };

@@ -9,7 +9,7 @@ export function ProposalReview({ world }: { readonly world: World }) {
   const [proposal] = listProposals(world);
   if (proposal === undefined) return null;
   const id = proposal.id as ShiftProposalId;
-  const answer = proposal.state === 'open' ? 'expired' : proposal.state;
+  const answer = proposal.state === 'approved' || proposal.state === 'refused' ? proposal.state : 'expired';
   const { isGood } = proposalSpecs[id];
   const problem = world.goal.incident?.causes.find((cause) => cause.id === PROPOSAL_FAULT);
   const isRight = isGood === (answer === 'approved');
