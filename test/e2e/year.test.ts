@@ -9,7 +9,7 @@ import { chooseFrom, skipAhead } from '../support/play/controls.ts';
 import { importText, openGamePage, waitForAutosave } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
-import { LAW_FIRM, startYear } from '../support/years.ts';
+import { LAW_FIRM, startAtRequest, startYear } from '../support/years.ts';
 
 it('puts a submitted design into production, and resumes the year after a reload', async () => {
   const challenge = testDesigns([getGoldDesign()]);
@@ -32,17 +32,47 @@ it('puts a submitted design into production, and resumes the year after a reload
   await skipAhead(page);
   await page.locator('.pager').getByText('A colleague proposes a change').waitFor();
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
-  await tabAndPress(button('Approve'));
+  await tabAndPress(button('Review the request…'));
+  await tabAndPress(button('Refuse'));
+  await page
+    .getByText(/^Tom: “/)
+    .first()
+    .waitFor();
   await skipAhead(page);
   await chooseFrom(page, 'call', 'Consultant');
   await button(/^Pay/).click();
-  await page.getByRole('dialog').getByText('The service account password must be changed back').waitFor();
+  await page.getByRole('dialog').getByText('There is no fault.').waitFor();
   await page.keyboard.press('Escape');
   const date = await page.locator('.year-goal .goal-title').textContent();
   await waitForAutosave(page, toYearLevelId(SMALL_CHALLENGE), 5);
   await page.reload();
   await expect.poll(() => page.locator('.year-goal .goal-title').textContent()).toBe(date);
   expect(page.url()).toContain(`#/year/${SMALL_CHALLENGE}/run`);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('answers a change request, accepts the rollback, and defers the revised plan', async () => {
+  const session = startAtRequest('resetPassword', 'unsafe');
+  const page = await sharedGamePage();
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await importText(page, JSON.stringify(session.save()));
+  await tabAndPress(button('Review the request…'));
+  await page.getByText('I will set a new password in Active Directory').waitFor();
+  expect(await findScreenProblems(page, 'change request')).toEqual([]);
+  await tabAndPress(button('Approve now'));
+  await page.locator('.pager').getByText('Tom has taken Exchange offline').waitFor();
+  while (!(await button('Roll back').isVisible())) await skipAhead(page);
+  expect(await findScreenProblems(page, 'offer of a rollback')).toEqual([]);
+  await chooseFrom(page, 'call', 'Consultant');
+  await page.getByRole('button', { name: /^Pay/ }).click();
+  await page.getByRole('dialog').getByText('The service account password must be changed back').waitFor();
+  await page.keyboard.press('Escape');
+  await tabAndPress(button('Roll back'));
+  while (!(await button('Review the request…').isVisible())) await skipAhead(page);
+  await tabAndPress(button('Review the request…'));
+  await page.getByRole('dialog').getByText('while every node is up').waitFor();
+  await tabAndPress(button('Approve for the window'));
+  await page.getByText(/^Tom’s change is scheduled for Sun/).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 
@@ -70,6 +100,10 @@ it('tells the story of a year, and keeps its medal after a retry from a review',
   await page.getByRole('button', { name: 'Retry from quarter 3' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Replace year' }).click();
   await page.getByRole('heading', { name: 'Review of quarter 2' }).waitFor();
+  expect(await page.getByRole('main').getByRole('region').count()).toBe(2);
+  expect(await findScreenProblems(page, 'folded quarterly review')).toEqual([]);
+  await page.getByText(/^Open risks \([1-9]/).click();
+  await page.getByText('Figures and recovery metrics').click();
   await page
     .getByRole('region', { name: 'Open risks' })
     .getByText(/Replace this part: drive/)

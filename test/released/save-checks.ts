@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listYearIncidents, simVersion } from '#domain';
-import { createSession, type SaveFile } from '#session';
+import { getYear, listYearIncidents, simVersion } from '#domain';
+import { createSession, playYear, type SaveFile, scriptedOperator } from '#session';
 import { loadArchivedEngine } from '../../src/released/load-archive.ts';
 import { play } from '../support/class/solution.ts';
 import { expectSaveToOpen } from './expect-save.ts';
@@ -82,6 +82,15 @@ export function checkYears(versions: readonly string[]): void {
           medal: finished.report?.medal,
           year: finished.report?.year,
         });
+      });
+
+      it('keeps its proposals when it resumes or begins again', async () => {
+        const recorded = await openSaveOrThrow(finished);
+        const { proposals } = getYear(recorded.frame().world);
+        const resumed = await openSaveOrThrow(running);
+        expect(getYear(resumed.frame().world).proposals.length).toBeLessThan(proposals.length);
+        for (const session of [resumed, createSession({ level: recorded.level, seed: finished.seed })])
+          expect(getYear(playYear(session, scriptedOperator).frame().world).proposals).toEqual(proposals);
       });
 
       it('can be completed after a rule change', async () => {

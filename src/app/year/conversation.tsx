@@ -1,10 +1,34 @@
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
+import { findOpenChange, getYear, type World } from '#domain';
 import { Portrait } from '../play/office/portrait.tsx';
+import { RiskList } from '../play/room/risks/risk-list.tsx';
 import { CodeText } from '../shell/code-text.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { listRemarks } from './customer-reaction.ts';
 import type { StoryLine } from './story-text.ts';
+import { listWarnings } from './warnings.ts';
+import { describeChange } from './year-text.ts';
+
+/** Tom closes a review with the coming quarter's change and threats. */
+function Outlook({ world }: { readonly world: World }) {
+  const { t } = useTranslation('year');
+  const change = findOpenChange(world);
+  const warnings = listWarnings(world);
+  if (change === undefined && warnings.length === 0) return null;
+  return (
+    <div className="year-remark year-outlook">
+      <Portrait character="colleague" />
+      <div className="year-stack">
+        <p>
+          <strong>{t('review.ahead')}</strong>{' '}
+          {change !== undefined &&
+            `${t('review.announced', { change: t(`change.${change.kind}.title`) })} ${describeChange(change)}`}
+        </p>
+        <RiskList lines={warnings.map((text) => ({ tone: 'warning', text }))} />
+      </div>
+    </div>
+  );
+}
 
 /** The meeting with the customer, at a review or after the year. */
 export function Conversation({
@@ -24,6 +48,7 @@ export function Conversation({
           <CodeText text={speaker === 'customer' ? t('reaction.quote', { text }) : text} />
         </p>
       ))}
+      {world.goal.outcome === 'running' && getYear(world).isInReview && <Outlook world={world} />}
     </SectionCard>
   );
 }

@@ -1,3 +1,5 @@
+import { useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import {
   findMaintenanceWindow,
@@ -14,6 +16,7 @@ import { submitWithFeedback } from '../play/rack-room/hardware-commands.ts';
 import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
+import { DialogActions, ModalDialog } from '../shell/controls/dialog.tsx';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { formatDayAndTime } from './year-text.ts';
 
@@ -40,9 +43,37 @@ export function RequestCard(props: RequestCardProps) {
   return <p className="year-note">{t(isAhead ? 'request.scheduled' : 'request.delayed', values)}</p>;
 }
 
-function OpenRequest({ session, world, proposal, onAnswer }: RequestCardProps) {
+function OpenRequest(props: RequestCardProps) {
   const { t } = useTranslation('proposals');
-  const { id, request } = proposal;
+  const [isOpen, setOpen] = useState(false);
+  const { id, request } = props.proposal;
+  const title = t(request.isRevised ? 'request.revised' : 'request.title', {
+    title: t(`change.${id}.title`),
+  });
+  const afterAnswer = () => {
+    flushSync(() => setOpen(false));
+    props.onAnswer();
+  };
+  return (
+    <Card className="year-task" data-urgent>
+      <h3>{title}</h3>
+      <div className="app-row">
+        <ActionButton size="small" onPress={() => setOpen(true)}>
+          {t('request.open')}
+        </ActionButton>
+      </div>
+      {isOpen && (
+        <ModalDialog title={title} onClose={() => setOpen(false)}>
+          <RequestFacts world={props.world} proposal={props.proposal} />
+          <Answers {...props} onAnswer={afterAnswer} onClose={() => setOpen(false)} />
+        </ModalDialog>
+      )}
+    </Card>
+  );
+}
+
+function RequestFacts({ world, proposal: { id, request } }: Pick<RequestCardProps, 'world' | 'proposal'>) {
+  const { t } = useTranslation('proposals');
   const facts = {
     benefit: t(`change.${id}.benefit`),
     notice: t(`change.${id}.${request.isNeeded ? 'needed' : 'needless'}`),
@@ -54,24 +85,14 @@ function OpenRequest({ session, world, proposal, onAnswer }: RequestCardProps) {
       time: formatDayAndTime(findMaintenanceWindow(world.now).from),
     }),
   };
-  const answer = (choice: ProposalAnswer) => {
-    const willRevise = choice === 'never' && !request.isSafe && isRevisable(world, request);
-    submitWithFeedback(session, toAnswerCommand(proposal, choice), () =>
-      t(`request.reply.${willRevise ? 'revise' : choice}`),
-    );
-    onAnswer();
-  };
   return (
-    <Card className="year-task year-request" data-urgent>
-      <h3>
-        {t(request.isRevised ? 'request.revised' : 'request.title', { title: t(`change.${id}.title`) })}
-      </h3>
+    <div className="year-request">
       <dl>
         {Object.entries(facts).map(([key, text]) => (
           <div key={key}>
             <dt>
               {t(`request.fact.${key as keyof typeof facts}`, { due: formatDayAndTime(request.dueAt) })}
-            </dt>{' '}
+            </dt>
             <dd>
               <CodeText text={text} />
             </dd>
@@ -85,14 +106,35 @@ function OpenRequest({ session, world, proposal, onAnswer }: RequestCardProps) {
           <CodeText text={t(`change.${id}.check`)} />
         </p>
       </details>
-      <div className="app-row">
-        {ANSWERS.map((choice) => (
-          <ActionButton key={choice} size="small" onPress={() => answer(choice)}>
-            {t(`request.answer.${choice}`)}
-          </ActionButton>
-        ))}
-      </div>
-    </Card>
+    </div>
+  );
+}
+
+function Answers({
+  session,
+  world,
+  proposal,
+  onAnswer,
+  onClose,
+}: RequestCardProps & { readonly onClose: () => void }) {
+  const { t } = useTranslation('proposals');
+  const answer = (choice: ProposalAnswer) => {
+    const { request } = proposal;
+    const willRevise = choice === 'never' && !request.isSafe && isRevisable(world, request);
+    submitWithFeedback(session, toAnswerCommand(proposal, choice), () =>
+      t(`request.reply.${willRevise ? 'revise' : choice}`),
+    );
+    onAnswer();
+  };
+  return (
+    <DialogActions>
+      <ActionButton onPress={onClose}>{t('request.close')}</ActionButton>
+      {ANSWERS.map((choice) => (
+        <ActionButton key={choice} onPress={() => answer(choice)}>
+          {t(`request.answer.${choice}`)}
+        </ActionButton>
+      ))}
+    </DialogActions>
   );
 }
 

@@ -11,6 +11,7 @@ import { SectionCard } from '../shell/controls/card.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { BudgetCard } from './budget-card.tsx';
 import { Conversation } from './conversation.tsx';
+import { FoldedSection } from './folded-section.tsx';
 import { listStoryLines } from './story-text.ts';
 import { getYearVerdict } from './year-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
@@ -64,26 +65,30 @@ export function ResultPage({ session, actions, panel, retry }: ResultPageProps) 
         <div className="year-cards">
           <Conversation world={world} lines={lines} />
           <BudgetCard world={world} />
-          <SectionCard className="debrief-card" title={t('result.figures')}>
-            <dl className="debrief-figures">
-              {Object.entries(figures).map(([key, value]) => (
-                <div key={key}>
-                  <dt>{t(`result.figure.${key as keyof typeof figures}`)}</dt>
-                  <dd>{value}</dd>
-                </div>
-              ))}
-            </dl>
-          </SectionCard>
         </div>
         <SectionCard className="debrief-card year-stack" title={t('result.story')}>
           <YearTimeline lines={lines} now={world.now} targetMinutes={getYear(world).rules.targetMinutes} />
           <StoryList lines={lines} />
         </SectionCard>
+        <div className="debrief-sections">
+          <FoldedSection title={t('review.figures')}>
+            <SectionCard className="debrief-card" title={t('result.figures')}>
+              <dl className="debrief-figures">
+                {Object.entries(figures).map(([key, value]) => (
+                  <div key={key}>
+                    <dt>{t(`result.figure.${key as keyof typeof figures}`)}</dt>
+                    <dd>{value}</dd>
+                  </div>
+                ))}
+              </dl>
+            </SectionCard>
+            <RecoveryMetricsCard world={world} period="year" />
+          </FoldedSection>
+        </div>
         <div className="app-row">
           {retry}
           <ExportRunButton session={session} />
         </div>
-        <RecoveryMetricsCard world={world} period="year" />
       </main>
     </div>
   );

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findOpenChange, getYear, QUARTER_MS, type World } from '#domain';
+import { getYear, getYearScores, QUARTER_MS, type World } from '#domain';
 import type { Game } from '../game/game.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
@@ -10,14 +10,15 @@ import { RiskList } from '../play/room/risks/risk-list.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { ConfirmDialog } from '../shell/controls/dialog.tsx';
+import { formatDollars } from '../shell/design-scores-text.ts';
 import { BudgetCard } from './budget-card.tsx';
+import { BudgetMeter } from './budget-meter.tsx';
 import { Conversation } from './conversation.tsx';
 import { EndYearButton } from './end-year-button.tsx';
+import { FoldedSection } from './folded-section.tsx';
 import { listInspectionFindings } from './inspection.ts';
 import { DeviceShop, SparesShop } from './shop.tsx';
 import { listStoryLines } from './story-text.ts';
-import { listWarnings } from './warnings.ts';
-import { describeChange } from './year-text.ts';
 import { StoryList, YearTimeline } from './year-timeline.tsx';
 
 interface ReviewPageProps {
@@ -27,14 +28,13 @@ interface ReviewPageProps {
   readonly onRoom: () => void;
 }
 
-/** The review before a quarter: the meeting, the year so far, the warnings and the purchases. */
+/** The review before a quarter: the meeting and the year so far. Purchases, risks and figures open on request. */
 export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
   const { t } = useTranslation('year');
   const { session, pacer } = game;
   const world = useThrottledWorld(session);
-  const { quarter, rules } = getYear(world);
+  const { quarter, rules, money } = getYear(world);
   const lines = useMemo(() => listStoryLines(world), [world]);
-  const change = findOpenChange(world);
   const from = (quarter - 2) * QUARTER_MS;
   useEffect(() => pacer.setPace('paused'), [pacer]);
   return (
@@ -50,37 +50,33 @@ export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
           <ActionButton onPress={onRoom}>{t('review.toRoom')}</ActionButton>
         </DebriefHeading>
         {panel}
-        <div className="year-cards">
-          <Conversation world={world} lines={lines} />
-          <BudgetCard world={world} />
-        </div>
+        <Conversation world={world} lines={lines} />
         {quarter > 1 && (
           <SectionCard className="debrief-card year-stack" title={t('review.soFar')}>
+            <BudgetMeter scores={getYearScores(world)} now={world.now} />
             <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
             <StoryList lines={lines.filter(({ at, noticedAt }) => noticedAt >= from && at <= world.now)} />
           </SectionCard>
         )}
-        <div className="year-cards">
-          <SectionCard className="debrief-card year-stack" title={t('review.ahead')}>
-            {change !== undefined && (
-              <p>
-                <strong>{t('review.announced', { change: t(`change.${change.kind}.title`) })}</strong>{' '}
-                {describeChange(change)}
-              </p>
-            )}
-            <RiskList lines={listWarnings(world).map((text) => ({ tone: 'warning', text }))} />
-          </SectionCard>
+        <div className="debrief-sections">
+          <FoldedSection title={t('review.shop', { money: formatDollars(money) })} startsOpen={quarter === 1}>
+            <SparesShop session={session} world={world} />
+            <DeviceShop session={session} world={world} />
+          </FoldedSection>
           <Risks game={game} world={world} />
-          <SparesShop session={session} world={world} />
+          {quarter > 1 && (
+            <FoldedSection title={t('review.figures')}>
+              <BudgetCard world={world} />
+              <RecoveryMetricsCard world={world} period="year" />
+            </FoldedSection>
+          )}
         </div>
-        <DeviceShop session={session} world={world} />
         <div className="app-row year-next">
           <EndYearButton session={session} />
           <ActionButton kind="primary" onPress={() => session.submit({ type: 'startQuarter' })}>
             {t('review.start', { quarter })}
           </ActionButton>
         </div>
-        {quarter > 1 && <RecoveryMetricsCard world={world} period="year" />}
       </main>
     </div>
   );
@@ -94,18 +90,22 @@ interface PartProps {
 function Risks({ game, world }: PartProps) {
   const { t } = useTranslation('year');
   const [tested, setTested] = useState<World | null>(null);
+  const lines = listInspectionFindings(game.session, world);
+  const number = lines.filter(({ tone }) => tone === 'warning' || tone === 'alarm').length;
   return (
-    <SectionCard className="debrief-card year-stack" title={t('risks.title')}>
-      <RiskList lines={listInspectionFindings(game.session, world)} />
-      <div className="app-row">
-        <ActionButton size="small" onPress={() => setTested(world)}>
-          {t('risks.test')}
-        </ActionButton>
-      </div>
-      {tested !== null && (
-        <FailureTestDialog session={game.session} world={tested} onClose={() => setTested(null)} />
-      )}
-    </SectionCard>
+    <FoldedSection title={t('review.risks', { number })}>
+      <SectionCard className="debrief-card year-stack" title={t('risks.title')}>
+        <RiskList lines={lines} />
+        <div className="app-row">
+          <ActionButton size="small" onPress={() => setTested(world)}>
+            {t('risks.test')}
+          </ActionButton>
+        </div>
+        {tested !== null && (
+          <FailureTestDialog session={game.session} world={tested} onClose={() => setTested(null)} />
+        )}
+      </SectionCard>
+    </FoldedSection>
   );
 }
 
