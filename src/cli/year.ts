@@ -1,7 +1,7 @@
 import { describeReason, localizeEnumValue } from '#content';
 import { loadLevel } from '#courseware';
 import { translateEnglish } from '#courseware/translate';
-import { assessRequest, getYearScores, hasRequest, listYearLapses } from '#domain';
+import { getYearScores, listYearLapses } from '#domain';
 import { DAY_MS } from '#kernel';
 import {
   buildYear,
@@ -32,10 +32,8 @@ const causeNames = { ownWork: "The operator's work", fullLogDrive: 'Full log dri
 
 function describe(item: StoryItem): string {
   if (item.kind === 'change') return `Change ${item.change.kind}: ${item.change.state}`;
-  if (item.kind === 'proposal') {
-    const { proposal } = item;
-    return `Proposal ${proposal.id}: ${proposal.state}${hasRequest(proposal) ? ` (${assessRequest(proposal)})` : ''}`;
-  }
+  if (item.kind === 'proposal')
+    return `Proposal ${item.proposal.id}: ${item.proposal.state}${item.assessment ? ` (${item.assessment})` : ''}`;
   if (item.kind !== 'incident') return causeNames[item.kind];
   const { faultKind, hit, isOpen } = item.incident;
   return `${localizeEnumValue('faultKind', faultKind, translateEnglish)}: ${hit}${isOpen ? ' (not repaired)' : ''}`;

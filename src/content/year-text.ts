@@ -1,4 +1,4 @@
-import { assessRequest, hasRequest, type IncidentStatus, type YearLapse } from '#domain';
+import type { IncidentStatus, YearLapse } from '#domain';
 import type { Translate } from '#i18n';
 import type { StoryEvent } from '#session';
 import {
@@ -71,8 +71,7 @@ export function nameOutage(outage: StoryEvent, translate: Translate): string {
 
 function chooseAdvice(outage: StoryEvent): string {
   if (outage.kind === 'change') return 'missedChange';
-  if ('proposal' in outage && outage.proposal && hasRequest(outage.proposal))
-    return `request.${assessRequest(outage.proposal)}`;
+  if (outage.assessment !== undefined) return `request.${outage.assessment}`;
   if (outage.kind !== 'incident') return outage.kind;
   const { proposal, source } = outage.incident;
   if (proposal !== null) return 'proposal';

@@ -331,6 +331,7 @@ export {
   isAnsweredWell,
   isRevisable,
   type ProposalAnswer,
+  type RequestAssessment,
   type RequestedProposal,
 } from './production/request-state.ts';
 export { ROLLBACK_MINUTES } from './production/request-work.ts';

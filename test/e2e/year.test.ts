@@ -30,7 +30,7 @@ it('puts a submitted design into production, and resumes the year after a reload
   // With this seed, the colleague asks in the second week. A change is open, so a skip first ends on Sunday.
   await skipAhead(page);
   await skipAhead(page);
-  await page.locator('.pager').getByText('A colleague proposes a change').waitFor();
+  await page.locator('.pager').getByText('Tom proposes a change').waitFor();
   expect(await findScreenProblems(page, 'year with a proposal')).toEqual([]);
   await tabAndPress(button('Review the request…'));
   await tabAndPress(button('Refuse'));

@@ -5,6 +5,7 @@ import {
   hasRequest,
   type ProposalId,
   QUARTER_MS,
+  type RequestAssessment,
   type YearRules,
 } from '#domain';
 import { invariant, ms } from '#kernel';
@@ -60,11 +61,7 @@ export const quietRules: RuleChanges = {
 };
 
 /** Starts a year whose only event is a change request of the given kind, and advances to that request. */
-export function startAtRequest(
-  id: ProposalId,
-  kind: ReturnType<typeof assessRequest>,
-  rules: RuleChanges = {},
-): Session {
+export function startAtRequest(id: ProposalId, kind: RequestAssessment, rules: RuleChanges = {}): Session {
   const [empty, quarter] = [[], [{ kind: 'proposal' as const }]].map((events) => ({ changes: [], events }));
   const quarters = (id === 'networkDriver' ? [empty, quarter] : [quarter, empty]).flatMap((one) => one ?? []);
   const challengeId = id === 'requireSsl' ? '57-design-webmail' : LAW_FIRM;

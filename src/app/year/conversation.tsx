@@ -9,23 +9,22 @@ import type { StoryLine } from './story-text.ts';
 import { listWarnings } from './warnings.ts';
 import { describeChange } from './year-text.ts';
 
-/** Tom closes a review with the coming quarter's change and threats. */
+/** A review's meeting ends with the coming quarter's change and threats. */
 function Outlook({ world }: { readonly world: World }) {
   const { t } = useTranslation('year');
   const change = findOpenChange(world);
   const warnings = listWarnings(world);
   if (change === undefined && warnings.length === 0) return null;
   return (
-    <div className="year-remark year-outlook">
-      <Portrait character="colleague" />
-      <div className="year-stack">
+    <div className="year-stack">
+      <h3>{t('review.ahead')}</h3>
+      {change !== undefined && (
         <p>
-          <strong>{t('review.ahead')}</strong>{' '}
-          {change !== undefined &&
-            `${t('review.announced', { change: t(`change.${change.kind}.title`) })} ${describeChange(change)}`}
+          <strong>{t('review.announced', { change: t(`change.${change.kind}.title`) })}</strong>{' '}
+          {describeChange(change)}
         </p>
-        <RiskList lines={warnings.map((text) => ({ tone: 'warning', text }))} />
-      </div>
+      )}
+      <RiskList lines={warnings.map((text) => ({ tone: 'warning', text }))} />
     </div>
   );
 }

@@ -50,14 +50,16 @@ export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
           <ActionButton onPress={onRoom}>{t('review.toRoom')}</ActionButton>
         </DebriefHeading>
         {panel}
-        <Conversation world={world} lines={lines} />
-        {quarter > 1 && (
-          <SectionCard className="debrief-card year-stack" title={t('review.soFar')}>
-            <BudgetMeter scores={getYearScores(world)} now={world.now} />
-            <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
-            <StoryList lines={lines.filter(({ at, noticedAt }) => noticedAt >= from && at <= world.now)} />
-          </SectionCard>
-        )}
+        <div className="year-cards">
+          <Conversation world={world} lines={lines} />
+          {quarter > 1 && (
+            <SectionCard className="debrief-card year-stack" title={t('review.soFar')}>
+              <BudgetMeter scores={getYearScores(world)} now={world.now} />
+              <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
+              <StoryList lines={lines.filter(({ at, noticedAt }) => noticedAt >= from && at <= world.now)} />
+            </SectionCard>
+          )}
+        </div>
         <div className="debrief-sections">
           <FoldedSection title={t('review.shop', { money: formatDollars(money) })} startsOpen={quarter === 1}>
             <SparesShop session={session} world={world} />

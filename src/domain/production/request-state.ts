@@ -10,6 +10,9 @@ export type RequestedProposal = Proposal & { readonly request: ChangeRequest };
 
 export type ProposalAnswer = 'now' | 'window' | 'never';
 
+/** Why a request deserves its best answer. */
+export type RequestAssessment = 'needless' | 'unsafe' | 'urgent' | 'routine';
+
 /** The time that Tom needs to revise a plan. */
 const REVISION_MS = minutes(60);
 
@@ -46,10 +49,7 @@ export function scheduleRevision(tx: Tx, { id, request }: RequestedProposal): vo
 }
 
 /** Explains the best answer. It follows from the notice, the plan and the dates that the request shows. */
-export function assessRequest({
-  at,
-  request,
-}: RequestedProposal): 'needless' | 'unsafe' | 'urgent' | 'routine' {
+export function assessRequest({ at, request }: RequestedProposal): RequestAssessment {
   if (!request.isNeeded) return 'needless';
   if (!request.isSafe) return 'unsafe';
   return findMaintenanceWindow(at).from < request.dueAt ? 'routine' : 'urgent';

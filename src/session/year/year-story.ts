@@ -1,12 +1,15 @@
 import {
   type AnnouncedChange,
+  assessRequest,
   type BudgetEntry,
   findRequestOfIncident,
   getYear,
+  hasRequest,
   type IncidentStatus,
   listBudgetEntries,
   listYearIncidents,
   type Proposal,
+  type RequestAssessment,
   type World,
 } from '#domain';
 import { hours } from '#kernel';
@@ -16,8 +19,14 @@ import { sumOf } from '../scoring/allowances.ts';
 type UnlistedCause = 'ownWork' | 'fullLogDrive' | 'other';
 
 /** One thing that happened in a year, with the minutes of the downtime budget that it used. */
-export type StoryEvent = { readonly id: string; readonly at: number; readonly minutes: number } & (
-  | { readonly kind: 'incident'; readonly incident: IncidentStatus; readonly proposal?: Proposal }
+export type StoryEvent = {
+  readonly id: string;
+  readonly at: number;
+  readonly minutes: number;
+  /** Present for a change request, and for an incident that followed from one. */
+  readonly assessment?: RequestAssessment;
+} & (
+  | { readonly kind: 'incident'; readonly incident: IncidentStatus }
   | { readonly kind: 'change'; readonly change: AnnouncedChange }
   | { readonly kind: 'proposal'; readonly proposal: Proposal }
   | { readonly kind: UnlistedCause }
@@ -33,6 +42,9 @@ const toCost = (entries: readonly BudgetEntry[]) => ({
   entries,
   minutes: sumOf(entries.map(({ minutes }) => minutes)),
 });
+
+const assess = (proposal: Proposal | undefined) =>
+  proposal !== undefined && hasRequest(proposal) && { assessment: assessRequest(proposal) };
 
 function groupByTime(entries: readonly BudgetEntry[], kind: UnlistedCause): readonly StoryItem[] {
   const groups: BudgetEntry[][] = [];
@@ -56,14 +68,21 @@ export function listYearStory(world: World): readonly StoryItem[] {
     ...listYearIncidents(world).map((incident): StoryItem => {
       const { id, at } = incident;
       const proposal = findRequestOfIncident(world, incident);
-      return { id, at, ...costOf(id), kind: 'incident', incident, ...(proposal && { proposal }) };
+      return { id, at, ...costOf(id), kind: 'incident', incident, ...assess(proposal) };
     }),
     ...getYear(world).proposals.map((proposal): StoryItem => {
       const { id, at, request } = proposal;
       const work = entries.filter(
         ({ cause }) => cause.kind === 'command' && request?.commands.includes(cause.seq),
       );
-      return { id: request?.isRevised ? `${id}:${at}` : id, at, ...toCost(work), kind: 'proposal', proposal };
+      return {
+        id: request?.isRevised ? `${id}:${at}` : id,
+        at,
+        ...toCost(work),
+        kind: 'proposal',
+        proposal,
+        ...assess(proposal),
+      };
     }),
     // The electrician's work appears as an incident once it has begun.
     ...getYear(world)
