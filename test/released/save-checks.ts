@@ -87,9 +87,12 @@ export function checkYears(versions: readonly string[]): void {
       it('keeps its proposals when it resumes or begins again', async () => {
         const recorded = await openSaveOrThrow(finished);
         const { proposals } = getYear(recorded.frame().world);
-        const resumed = await openSaveOrThrow(running);
-        expect(getYear(resumed.frame().world).proposals.length).toBeLessThan(proposals.length);
-        for (const session of [resumed, createSession({ level: recorded.level, seed: finished.seed })])
+        const start = { level: recorded.level, seed: finished.seed };
+        // The running fixture has had all its proposals, so the release's engine saves a year that has had none.
+        const engine = await loadArchivedEngine(finished.simVersion);
+        const resumed = await openSaveOrThrow(engine?.createSession(start).save());
+        expect(proposals).not.toEqual([]);
+        for (const session of [resumed, createSession(start)])
           expect(getYear(playYear(session, scriptedOperator).frame().world).proposals).toEqual(proposals);
       });
 

@@ -33,6 +33,10 @@ const levels = new Map<string, CompiledLevel>();
 export function startYear(seed: number, rules: RuleChanges = {}, challengeId = LAW_FIRM): Session {
   const level = levels.get(challengeId) ?? getYearLevel(getBuiltInLevel(challengeId));
   levels.set(challengeId, level);
+  return startWithRules(level, seed, rules);
+}
+
+function startWithRules(level: CompiledLevel, seed: number, rules: RuleChanges): Session {
   const year: YearRules = JSON.parse(JSON.stringify({ ...level.setup.year, ...rules }));
   const setup = { ...level.setup, year };
   return createSession({ level: { ...level, setup, hash: levelHashOf({ ...level, setup }) }, seed });
@@ -40,9 +44,9 @@ export function startYear(seed: number, rules: RuleChanges = {}, challengeId = L
 
 /** Starts a year from a level that an earlier release stored, whose proposals are not change requests. */
 export function startEarlierYear(seed: number, rules: RuleChanges = {}): Session {
-  const { level } = startYear(seed, rules);
-  const { followsProtocol: _, ...setup } = level.setup;
-  return createSession({ level: { ...level, setup, hash: levelHashOf({ ...level, setup }) }, seed });
+  const challenge = getBuiltInLevel(LAW_FIRM);
+  const { followsProtocol: _, ...setup } = challenge.setup;
+  return startWithRules(getYearLevel({ ...challenge, setup }), seed, rules);
 }
 
 /** The rules of a year without a plan, in which only drives fail. */
