@@ -105,3 +105,58 @@ alternatives:
                   failoverThreshold: 10
                   allowsFailback: false
                   consoleChanges: []
+  - id: most-reliable
+    record: true
+    leaveOut: [design]
+    insert:
+      - after: start
+        steps:
+          - name: design
+            do:
+              type: loadDesign
+              design:
+                devices:
+                  - { name: ARRAY1, model: storage-array-mirror, rack: A, unit: 15 }
+                  - { name: ARRAY2, model: storage-array-mirror, rack: B, unit: 14 }
+                  - { name: DC2, model: server-1u, rack: B, unit: 18 }
+                  - { name: LAN-SW1, model: core-switch-24, rack: A, unit: 18 }
+                  - { name: LAN-SW2, model: uplink-switch-16, rack: B, unit: 17 }
+                  - { name: NODE1, model: server-2u-pci, rack: A, unit: 19 }
+                  - { name: NODE2, model: server-2u-pci, rack: B, unit: 19 }
+                  - { name: PDU1, model: ups-large, rack: A, unit: 2 }
+                  - { name: PDU2, model: pdu-12, rack: B, unit: 2 }
+                cards:
+                  - { device: NODE1, slot: 2, card: hba }
+                  - { device: NODE1, slot: 1, card: network }
+                  - { device: NODE2, slot: 2, card: hba }
+                  - { device: NODE2, slot: 1, card: network }
+                cables:
+                  - { kind: fc, from: ARRAY1/a0, to: ARRAY2/a0 }
+                  - { kind: fc, from: ARRAY1/a1, to: NODE1/hba1 }
+                  - { kind: power, from: ARRAY1/psu1, to: PDU1/out4 }
+                  - { kind: power, from: ARRAY1/psu2, to: FEED1/out2 }
+                  - { kind: fc, from: ARRAY2/a1, to: NODE2/hba1 }
+                  - { kind: power, from: ARRAY2/psu1, to: PDU2/out4 }
+                  - { kind: lan, from: DC1/nic1, to: LAN-SW1/2 }
+                  - { kind: power, from: DC1/psu1, to: PDU1/out1 }
+                  - { kind: lan, from: DC2/nic1, to: LAN-SW2/3 }
+                  - { kind: power, from: DC2/psu1, to: PDU2/out2 }
+                  - { kind: power, from: FEED1/out1, to: PDU1/psu1 }
+                  - { kind: power, from: FEED2/out1, to: PDU2/psu1 }
+                  - { kind: lan, from: LAN-SW1/1, to: LAN-SW2/1 }
+                  - { kind: lan, from: LAN-SW1/3, to: NODE1/nic1 }
+                  - { kind: power, from: LAN-SW1/psu1, to: PDU1/out3 }
+                  - { kind: lan, from: LAN-SW2/2, to: NODE2/nic1 }
+                  - { kind: power, from: LAN-SW2/psu1, to: PDU2/out3 }
+                  - { kind: crossover, from: NODE1/nic2, to: NODE2/nic2 }
+                  - { kind: power, from: NODE1/psu1, to: PDU1/out2 }
+                  - { kind: power, from: NODE2/psu1, to: PDU2/out1 }
+                sheet:
+                  quorum: disk
+                  array: ARRAY1
+                  mirror: ARRAY2
+                  virtualServers:
+                    - { activeNode: NODE1, standbyNodes: [NODE2] }
+                  failoverThreshold: 10
+                  allowsFailback: false
+                  consoleChanges: []

@@ -85,6 +85,7 @@ export function compileScriptVariation(
   return {
     id: entry.id,
     ...(entry.for === undefined ? {} : { for: entry.for }),
+    ...(entry.record === undefined ? {} : { isRecord: entry.record }),
     script: applyScriptEdits(solution, entry.leaveOut, inserted),
   };
 }

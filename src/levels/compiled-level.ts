@@ -147,6 +147,8 @@ export interface ScriptVariation {
   readonly id: string;
   /** The variant to which this script applies. */
   readonly for?: string;
+  /** Marks a challenge's design whose scores are shown as a record, and whose parts and cables are not. */
+  readonly isRecord?: true;
   readonly script: readonly CompiledScriptStep[];
 }
 

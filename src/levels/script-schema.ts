@@ -59,6 +59,10 @@ export const solutionSchema = scriptSchema.extend({
       z.strictObject({
         id: slug.describe('The name of the alternative.'),
         for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
+        record: z
+          .literal(true)
+          .optional()
+          .describe('In a challenge, makes the design count only as a record to beat. Nobody can open it.'),
         ...scriptEdits,
       }),
     )

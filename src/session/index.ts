@@ -18,6 +18,7 @@ export { buildDesign, DESIGN_SEED } from './challenge/build-design.ts';
 export { isConsoleChange } from './challenge/console-changes.ts';
 export { getChallengeRules, listDesignParts } from './challenge/design-parts.ts';
 export type { DesignProblem } from './challenge/design-problem.ts';
+export { type DesignRecord, listDesignRecords } from './challenge/design-records.ts';
 export { estimateRecovery, getSiteFailover } from './challenge/estimate-recovery.ts';
 export {
   type DesignEvaluation,
@@ -28,7 +29,7 @@ export {
   sumYearlyMinutes,
 } from './challenge/evaluate-design.ts';
 export { listPowerLoads, type PowerLoad } from './challenge/power-loads.ts';
-export { listReferenceDesigns } from './challenge/reference-designs.ts';
+export { listKnownDesigns, listReferenceDesigns } from './challenge/reference-designs.ts';
 export {
   awardDesignMedal,
   findBestAttempt,

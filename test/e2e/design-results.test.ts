@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { hrefOf } from '../../src/app/platform/routes/route.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
@@ -15,6 +16,16 @@ import {
   waitForPendingWrites,
 } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+async function expectRecords(page: Page): Promise<void> {
+  const records = page.getByRole('region', { name: 'Records to beat' });
+  await records.getByText('The submitted design matches this record.').waitFor();
+  await records.getByText(/^The submitted design is down .* longer\.$/).waitFor();
+  expect(await records.getByRole('button').count()).toBe(0);
+  expect(await page.locator('main [data-kind=primary]').allTextContents()).toEqual([
+    'Put it into production',
+  ]);
+}
 
 it('briefs a challenge, and debriefs and prints an imported design', async () => {
   const session = testDesigns([getNamedFaultyDesign('only-a-cluster'), getGoldDesign()]);
@@ -38,6 +49,7 @@ it('briefs a challenge, and debriefs and prints an imported design', async () =>
   await page.getByText('Largest risk:').waitFor();
   const plot = page.getByRole('img', { name: /Designs that meet both: 4 of 5\./ });
   await plot.waitFor();
+  await expectRecords(page);
   expect(await findScreenProblems(page, 'challenge debrief')).toEqual([]);
 
   await page.getByText('It beats 2 reference designs.').waitFor();

@@ -8,6 +8,8 @@ import {
   getBill,
   getChallengeRules,
   getLevelActivity,
+  listDesignRecords,
+  listKnownDesigns,
   listReferenceDesigns,
 } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
@@ -51,6 +53,22 @@ describe.each(challenges)('challenge $id', (level) => {
     const structures = listReferenceDesigns(level).map(({ design }) => getStructure(design));
     expect(structures.length).toBeGreaterThan(1);
     expect(new Set(structures).size).toBe(structures.length);
+  });
+
+  it('has records that are built, earn gold and improve on every reference design', () => {
+    const referenceIds = listReferenceDesigns(level).map(({ id }) => id);
+    const known = listKnownDesigns(level).map(({ id, design }) => ({
+      isReference: referenceIds.includes(id),
+      ...evaluateDesign(level, design),
+    }));
+    const references = known.filter(({ isReference }) => isReference).map(({ scores }) => scores);
+    const records = known.filter(({ isReference }) => !isReference);
+    expect(records.length).toBeGreaterThan(0);
+    for (const record of records) {
+      const standings = listDesignRecords(getChallengeRules(level), references, record.scores);
+      expect(standings.map(({ standing }) => standing)).toContain('beaten');
+      expect(listFatalFailures(record)).toEqual([]);
+    }
   });
 
   it('does not award gold to the cheapest working design', () => {

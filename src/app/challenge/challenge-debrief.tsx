@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
+import { type Design, type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
 import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
 import { findGradedDesign } from '../game/design-scores/design-tests.ts';
 import { useResumeRoute } from '../game/level-runs.ts';
@@ -30,11 +30,12 @@ import { OpenInSandboxButton } from './results/open-in-sandbox.tsx';
 import { PrintReportButton } from './results/print-report-button.tsx';
 import { ProblemList } from './results/problem-list.tsx';
 import { RatedTrials } from './results/rated-trials.tsx';
+import { RecordList } from './results/record-list.tsx';
 import { canOpenReferences } from './results/reference-access.ts';
 import { ReferenceList } from './results/reference-list.tsx';
 import { type ControlledDesignTest, useDesignScores, useDesignTest } from './results/use-design-test.ts';
 import { type Reference, useReferences } from './results/use-references.ts';
-import { YearLink } from './results/year-link.tsx';
+import { offersYear, YearLink } from './results/year-link.tsx';
 
 /** Shows the result of a design challenge. Nothing asks for the run's report until a worker has the scores. */
 export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewProps) {
@@ -90,15 +91,20 @@ export function ChallengeDebrief({ session, mode, back, classRun }: DebriefViewP
             <PrintReportButton level={level} design={design} test={test} />
           )}
           {isScored && classRun?.retry}
-          {isSoloResult && design !== null && scores?.downtimeMinutes != null && (
-            <>
-              <OpenInSandboxButton level={level} design={design} />
-              <YearLink level={level} design={design} />
-            </>
+          {isSoloResult && (
+            <SoloActions
+              session={session}
+              medal={medal}
+              built={scores?.downtimeMinutes == null ? null : design}
+            />
           )}
-          {isSoloResult && <SoloActions session={session} medal={medal} />}
         </DebriefHeading>
         {isScored && classRun?.panel}
+        {scores && medal === 'gold' && mode !== 'exam' && references.length > 0 && (
+          <DesignCard id="records" title={t('records.title')}>
+            <RecordList level={level} scores={scores} isPaused={isTesting} />
+          </DesignCard>
+        )}
         <div className="debrief-pair">
           <DesignCard id="scores" title={t(isOver ? 'submitted' : 'bestTested')}>
             {design === null && <p>{t('noDesign')}</p>}
@@ -180,17 +186,27 @@ function DesignCard(props: { readonly id: string; readonly title: string; readon
   );
 }
 
-function SoloActions({ session, medal }: { readonly session: Session; readonly medal: Medal }) {
+function SoloActions(props: {
+  readonly session: Session;
+  readonly medal: Medal;
+  /** The submitted design, or null if it could not be built. */
+  readonly built: Design | null;
+}) {
+  const { session, medal, built } = props;
   const { t } = useTranslation('design-results');
   const services = useServices();
-  const levelId = session.level.id;
+  const { level } = session;
+  const primary = medal === 'none' ? 'retry' : medal === 'gold' && offersYear(level) ? 'year' : 'continue';
+  const kindOf = (action: typeof primary) => (action === primary ? 'primary' : undefined);
   const retry = () => continueInSolo(services, continueChallenge(session));
   return (
     <>
-      <ActionButton kind={medal === 'none' ? 'primary' : undefined} onPress={() => void retry()}>
+      {built && <OpenInSandboxButton level={level} design={built} />}
+      <ActionButton kind={kindOf('retry')} onPress={() => void retry()}>
         {t('retry')}
       </ActionButton>
-      <ContinueLink afterId={levelId} kind={medal === 'none' ? undefined : 'primary'} />
+      {built && <YearLink level={level} design={built} kind={kindOf('year')} />}
+      <ContinueLink afterId={level.id} kind={kindOf('continue')} />
     </>
   );
 }

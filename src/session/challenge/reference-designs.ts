@@ -7,8 +7,8 @@ export interface ReferenceDesign {
   readonly design: Design;
 }
 
-/** Lists the designs that a challenge's reference solution and its alternatives load. */
-export function listReferenceDesigns({
+/** Lists the designs that a challenge's reference solution and its alternatives load, including the records. */
+export function listKnownDesigns({
   reference,
   alternatives = [],
 }: CompiledLevel): readonly ReferenceDesign[] {
@@ -18,3 +18,7 @@ export function listReferenceDesigns({
       .slice(-1),
   );
 }
+
+/** Lists the known designs that can be opened, printed or put into production. */
+export const listReferenceDesigns = (level: CompiledLevel): readonly ReferenceDesign[] =>
+  listKnownDesigns({ ...level, alternatives: level.alternatives?.filter((one) => !one.isRecord) ?? [] });

@@ -1,9 +1,12 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { DesignScores } from '#domain';
+import { getChallengeRules, listDesignRecords, listKnownDesigns, listReferenceDesigns } from '#session';
 import { beatsReference } from '../../../src/app/challenge/results/design-verdict.ts';
 import { canOpenReferences } from '../../../src/app/challenge/results/reference-access.ts';
 import type { ModeId } from '../../../src/app/game/modes.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { storeSeatToken } from '../../../src/app/platform/store/stored-seat.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 
 const LEVEL = '55-design-small-office';
 
@@ -24,6 +27,47 @@ it('a design beats a reference if it is better in one score and no worse in the 
   ]);
   const weaknesses = [{ weakness: 'failoverOff', subject: 'EVS1' }] as const;
   expect(beatsReference({ cost: 90, downtimeMinutes: 40, weaknesses }, reference)).toBe(false);
+});
+
+describe('the records of a challenge', () => {
+  const level = getBuiltInLevel(LEVEL);
+  const rules = { ...getChallengeRules(level), budget: 100, targetMinutes: 60 };
+  const [cheap, reliable] = [
+    { cost: 80, downtimeMinutes: 55 },
+    { cost: 100, downtimeMinutes: 30.1 },
+  ];
+  const compare = (own: DesignScores, known: readonly DesignScores[] = [reliable, cheap]) =>
+    listDesignRecords(rules, known, own).map(({ standing, gap }) => [standing, gap]);
+
+  it('are held by the cheapest and the most reliable gold designs', () => {
+    const tooCheap = { cost: 10, downtimeMinutes: 61 };
+    const tooExpensive = { cost: 101, downtimeMinutes: 1 };
+    const known = [tooCheap, tooExpensive, { cost: 80, downtimeMinutes: 59 }, reliable, cheap];
+    expect(listDesignRecords(rules, known, cheap).map(({ holder }) => holder)).toEqual([cheap, reliable]);
+  });
+
+  it('are matched or beaten one at a time', () => {
+    expect(compare({ cost: 80, downtimeMinutes: 30.3 })).toEqual([
+      ['matched', 0],
+      ['open', 0.2],
+    ]);
+    expect(compare({ cost: 90, downtimeMinutes: 29 })).toEqual([
+      ['open', 10],
+      ['beaten', 1.1],
+    ]);
+  });
+
+  it('need gold, both from the trainee and from a known design', () => {
+    const weaknesses = [{ weakness: 'failoverOff', subject: 'EVS1' }] as const;
+    expect(compare({ cost: 10, downtimeMinutes: 61 })).toEqual([]);
+    expect(compare({ ...cheap, weaknesses })).toEqual([]);
+    expect(compare(cheap, [])).toEqual([]);
+  });
+
+  it('cannot be opened as reference designs', () => {
+    expect(listKnownDesigns(level).map(({ id }) => id)).toContain('most-reliable');
+    expect(listReferenceDesigns(level).map(({ id }) => id)).toEqual(['solution', 'two-feeds', 'core-switch']);
+  });
 });
 
 describe('access to the reference designs', () => {
