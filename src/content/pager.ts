@@ -37,6 +37,7 @@ const tones = {
   'breaker.tripped': 'alarm',
   'ups.overloadShutdown': 'alarm',
   'ups.onBattery': 'warning',
+  'ups.utilityLost': 'warning',
   'ups.depleted': 'alarm',
   'ups.powerRestored': 'good',
   'monitoring.mtaStopped': 'alarm',

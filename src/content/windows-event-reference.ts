@@ -164,6 +164,7 @@ const referenceIds = {
   'PowerAgent 3131': null,
   'PowerAgent 3132': null,
   'PowerAgent 3133': null,
+  'PowerAgent 3134': null,
   'StorageAgent 3124': null,
   'ServerAgent 3120': null,
   'ServerAgent 3124': null,

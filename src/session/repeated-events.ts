@@ -14,6 +14,7 @@ const opposites: readonly (readonly [DomainEventType, DomainEventType])[] = [
   ['group.failingOver', 'group.online'],
   ['group.failed', 'group.online'],
   ['ups.onBattery', 'ups.powerRestored'],
+  ['ups.utilityLost', 'ups.powerRestored'],
   ['ups.depleted', 'ups.powerRestored'],
   ['array.cacheDisabled', 'array.cacheEnabled'],
   ['raid.rebuilding', 'raid.healthy'],

@@ -93,6 +93,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'PowerAgent 3131',
     'PowerAgent 3132',
     'PowerAgent 3133',
+    'PowerAgent 3134',
     'StorageAgent 3124',
     'ServerAgent 3120',
     'ServerAgent 3124',

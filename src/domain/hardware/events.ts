@@ -12,6 +12,8 @@ export interface HardwareEvents {
   'loop.ready': { device: string };
   /** A UPS lost its input power. `minutes` is the remaining runtime, rounded down. */
   'ups.onBattery': { device: string; minutes: number };
+  /** A UPS whose runtime is not simulated has switched to its battery. */
+  'ups.utilityLost': { device: string };
   'ups.depleted': { device: string };
   'ups.powerRestored': { device: string };
   'ups.overloadShutdown': { device: string };

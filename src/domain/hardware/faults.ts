@@ -131,6 +131,13 @@ export function isBuildingWithoutPower(world: World): boolean {
   return feeds.length > 0 && feeds.every(({ siteDown }) => siteDown === true);
 }
 
+/** Whether a UPS without an inlet is bridging a utility failure. Its battery never runs out [SIM]. */
+export const isBridgingUtilityFailure = (world: World, { deviceKind, battery, broken }: Device): boolean =>
+  deviceKind === 'ups' && battery === undefined && !broken && isBuildingWithoutPower(world);
+
+const listBridgingUpss = (world: World): readonly Device[] =>
+  rows(world, 'device').filter((device) => isBridgingUtilityFailure(world, device));
+
 /** Lists the feed that has this name, or all feeds if the fault has no particular target. */
 function listTargetFeeds(world: World, hit: string): readonly Device[] {
   const device = findDeviceByName(world, hit);
@@ -144,9 +151,13 @@ const utilityFault: FaultSpec = {
   handbookPage: 'hardware-repair',
   appliesTo: (world, hit) => listTargetFeeds(world, hit).length > 0,
   inject(tx, hit) {
+    const wasOut = isBuildingWithoutPower(tx.world);
     for (const { id } of listTargetFeeds(tx.world, hit)) tx.patch('device', id, { siteDown: true });
+    for (const { id, name } of wasOut ? [] : listBridgingUpss(tx.world))
+      tx.emit('ups.utilityLost', id, { device: name }, 'warning');
   },
   heal(tx, hit) {
+    for (const { id, name } of listBridgingUpss(tx.world)) tx.emit('ups.powerRestored', id, { device: name });
     for (const feed of listTargetFeeds(tx.world, hit))
       tx.put('device', feed.id, withoutFields(feed, 'siteDown'));
   },

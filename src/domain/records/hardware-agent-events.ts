@@ -33,6 +33,7 @@ export const hardwareAgentEvents = {
   'raid.healthy': [{ eventId: 3113, ...storageAgent, level: 'information' }],
   'raid.failed': [{ eventId: 3114, ...storageAgent, level: 'error' }],
   'ups.onBattery': [{ eventId: 3130, ...powerAgent, level: 'warning' }],
+  'ups.utilityLost': [{ eventId: 3134, ...powerAgent, level: 'warning' }],
   'ups.powerRestored': [{ eventId: 3131, ...powerAgent, level: 'information' }],
   'power.overloaded': [{ eventId: 3132, ...powerAgent, level: 'warning' }],
   'breaker.tripped': [{ eventId: 3133, ...powerAgent, level: 'error' }],

@@ -1,5 +1,6 @@
 import type { World } from '../core/world.ts';
 import { hasPower, isDeviceOn, portLinkState } from '../hardware/devices.ts';
+import { isBridgingUtilityFailure } from '../hardware/faults.ts';
 import type { Device } from '../hardware/world.ts';
 import type { PartState } from './kinds/part-behavior.ts';
 import { getPartState } from './parts.ts';
@@ -37,15 +38,13 @@ export function getPartLed(world: World, part: Part): PartLed {
 }
 
 /** Returns the state of a feed, PDU or UPS. */
-export function getPowerSourceState(
-  world: World,
-  { id, broken, tripped, overloaded, battery }: Device,
-): PowerSourceState {
+export function getPowerSourceState(world: World, source: Device): PowerSourceState {
+  const { id, broken, tripped, overloaded, battery } = source;
   if (broken) return 'Failed';
   if (tripped) return 'Tripped';
   if (!hasPower(world, id)) return 'Off';
   if (overloaded) return 'Overloaded';
-  return battery?.state === 'onBattery' ? 'OnBattery' : 'Ok';
+  return battery?.state === 'onBattery' || isBridgingUtilityFailure(world, source) ? 'OnBattery' : 'Ok';
 }
 
 const powerSourceLeds: Partial<Record<PowerSourceState, PartLed>> = {
