@@ -11,7 +11,7 @@ briefing:
     Beobachten Sie dann, wie der Cluster auf einen Serverausfall reagiert.
 plan:
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2" }
-  - { label: E-Mail-Server, value: "EVS1, auf NODE1" }
+  - { label: Mailserver, value: "EVS1, auf NODE1" }
 objectives:
   ready:
     title: NODE2 für das Failover vorbereiten

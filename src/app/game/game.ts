@@ -18,6 +18,7 @@ import { openRunStore } from '../shell/problem/problem-store.ts';
 import { startAutosave } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
+import { createLesson, type Lesson } from './lesson.ts';
 import { getRunPermissions, type Permissions } from './modes.ts';
 import { createPacerHost } from './pacer-host.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
@@ -55,6 +56,7 @@ export interface Game extends RunId {
   /** The screen that the user has open. */
   readonly view: Store<DeskView>;
   readonly director: ObjectiveTracker;
+  readonly lesson: Lesson;
   readonly undoHistory: UndoHistory;
   /** Saves pending changes and resolves when they are stored. */
   flush(): Promise<void>;
@@ -115,6 +117,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
     isCutOff: createStore(false),
     view: createStore<DeskView>({ kind: 'room' }),
     director,
+    lesson: createLesson(),
     undoHistory,
     flush: autosaver.flush,
     async close() {

@@ -202,8 +202,11 @@ class PhaserRackScene implements RackScene {
       ...inView(device.hasConsole ? 'server' : 'device', device.name, layout.devices.get(device.id)),
       ...inView('plate', device.name, getNamePlateArea(layout, device)),
     ]);
-    const cart = this.#hud.cart?.area;
-    return cart === undefined ? devices : [...devices, { kind: 'cart', name: '', area: cart }];
+    const panels = (['cart', 'office'] as const).flatMap((kind) => {
+      const area = this.#hud[kind]?.area;
+      return area === undefined ? [] : { kind, name: '', area };
+    });
+    return [...devices, ...panels];
   }
 
   zoom(): number {

@@ -26,8 +26,8 @@ export type SceneTarget =
 
 /** Something in the room that an overlay on the page should not cover. */
 export interface Landmark {
-  readonly kind: 'server' | 'device' | 'plate' | 'cart';
-  /** The device's name. Empty for the cart. */
+  readonly kind: 'server' | 'device' | 'plate' | 'cart' | 'office';
+  /** The device's name. Empty for the cart and the office. */
   readonly name: string;
   /** The visible part, in CSS pixels from the corner of the canvas. */
   readonly area: RectMm;

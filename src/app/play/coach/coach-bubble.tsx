@@ -6,8 +6,8 @@ import { GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { Message } from '../messages/message.tsx';
 import type { Guidance } from './guidance.ts';
 
-/** The parts of the cluster view in which a failover can be followed. */
-const WATCHED = '[data-selection^="node:"], .phase-strip';
+/** The parts of the screen in which a failover can be followed. */
+const WATCHED = '[data-selection^="node:"], .phase-strip, [data-landmark=office]';
 /** The things that a trainee reads while they work on their own. */
 const EXAMINED = '.c-window [role=row], .colleague-task, .missing-parts';
 /** The result of the last command line, which often explains the next instruction. */

@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { toPlainText } from '#kernel';
 import type { Game } from '../../game/game.ts';
-import { continueLesson, getLessonPause } from '../../game/lesson-pause.ts';
+import { continueLesson } from '../../game/lesson.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { useMessageHost } from '../messages/message.tsx';
@@ -56,8 +56,9 @@ export function Coach(props: CoachProps) {
     dismissMessagesAbove('coach');
     const target = read();
     const control =
-      document.querySelector<HTMLElement>('.coach-continue, .coach-ask, .coach-guide, .coach-offer') ??
-      target.element;
+      document.querySelector<HTMLElement>(
+        '.coach-continue:not([aria-disabled]), .coach-ask, .coach-guide, .coach-offer',
+      ) ?? target.element;
     if (control !== null) return focusOn(control);
     if (target.perform === undefined) return;
     // The wiring list makes every port and button accessible by keyboard.
@@ -117,17 +118,21 @@ export function Coach(props: CoachProps) {
   );
 }
 
-/** Lets the clock run on to the next step of a failover. */
+/** Lets the clock run to the next step of a failover. Between steps, it stays while it has the focus. */
 function ContinueButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  const pause = useStore(getLessonPause(game));
-  if (pause === null) return null;
+  const pause = useStore(game.lesson.pause);
+  const [hasFocus, setHasFocus] = useState(false);
+  if (pause === null && !hasFocus) return null;
   return (
     <ActionButton
       className="coach-continue"
       size="small"
       kind="primary"
-      onPress={({ pointerType }) => continueLesson(pause, pointerType)}
+      isDisabled={pause === null}
+      onFocus={() => setHasFocus(true)}
+      onBlur={() => setHasFocus(false)}
+      onPress={({ pointerType }) => pause && continueLesson(pause, pointerType)}
     >
       {t('clock.continue')}
     </ActionButton>

@@ -1,7 +1,6 @@
 import { getClusterSnapshot } from '#cluster-view';
 import { t } from '#i18n';
 import type { Game } from '../../game/game.ts';
-import { getLessonPause } from '../../game/lesson-pause.ts';
 import { explainPhase } from '../cluster-view/phase-text.ts';
 import { elementBounds } from '../messages/page-geometry.ts';
 import { findUsableElement, type Guidance, textGuidance } from './guidance.ts';
@@ -48,9 +47,11 @@ function explainInDetail(game: Game, step: FailoverStep): Guidance {
 /** Explains the current step of a failover. Returns null if there is none, or if the trainee has paused. */
 export function pointAtFailover(game: Game, isSimple = false): Guidance | null {
   const step = findGuidedStep(game, isSimple);
-  const isHeld = getLessonPause(game).get() !== null;
+  const isHeld = game.lesson.pause.get() !== null;
   if (step === null || (!isHeld && game.pacer.status().reason === 'paused')) return null;
   if (step.id === 'test')
-    return isHeld ? { ...textGuidance(t('coach:walkthrough.test')), goal: t('coach:wait.fault.goal') } : null;
+    return isHeld
+      ? { ...textGuidance(t('coach:walkthrough.test')), goal: t('coach:wait.fault.goal'), isWatching: true }
+      : null;
   return isSimple ? explainSimply(game, step) : explainInDetail(game, step);
 }

@@ -1,10 +1,6 @@
 import { isClockForced } from '#session';
 import type { Game } from '../../game/game.ts';
-import { getLessonPause } from '../../game/lesson-pause.ts';
 import { findLessonStep, type LessonStep } from './lesson-steps.ts';
-
-/** The steps that the trainee has read. They outlast the coach, which a dialog box unmounts. */
-const readByGame = new WeakMap<Game, Set<string>>();
 
 /** Returns the current step of a level that introduces failovers with the coach. */
 export const findGuidedStep = ({ session, disclosure }: Game, isSimple: boolean): LessonStep | null =>
@@ -16,14 +12,13 @@ export const findGuidedStep = ({ session, disclosure }: Game, isSimple: boolean)
  */
 export function holdClockForLesson(game: Game, isSimple: boolean): () => void {
   const { session, pacer, isLed } = game;
-  const read = readByGame.get(game) ?? new Set<string>();
-  readByGame.set(game, read);
+  const { pause, read } = game.lesson;
   let held: { readonly key: string; readonly release: () => void } | null = null;
 
   function release(): void {
     held?.release();
     held = null;
-    getLessonPause(game).set(null);
+    pause.set(null);
   }
 
   function proceed({ id, key }: LessonStep): void {
@@ -43,7 +38,7 @@ export function holdClockForLesson(game: Game, isSimple: boolean): () => void {
     if (step === null) return;
     if (pacer.status().reason === 'skipping') pacer.skip();
     held = { key: step.key, release: pacer.hold() };
-    getLessonPause(game).set({ proceed: () => proceed(step), shownAt: performance.now() });
+    pause.set({ proceed: () => proceed(step), shownAt: performance.now() });
   }
 
   const subscriptions = [

@@ -18,8 +18,8 @@ const IN_USE = '[data-landmark=cart], dialog:modal, :is(a, button, input, select
 const CONTROLS = `.top, .goal, .banners, .wrap-up, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,
   .c-menubar, .c-toolbar, .c-tree [role=row], .cluster-diagram > *, .room-tools > *, .challenge-top,
   .challenge-tabs, [data-landmark=plate], [data-landmark=server]`;
-const DISPLAYS = `[data-landmark=device], .cluster-hotspots, .cluster-hotspots > *, .phase-strip, .c-window,
-  .wiring-panel, .side > :not(.side-rest), .side-rest > *, .challenge-results`;
+const DISPLAYS = `[data-landmark=device], [data-landmark=office], .cluster-hotspots, .cluster-hotspots > *,
+  .phase-strip, .c-window, .wiring-panel, .side > :not(.side-rest), .side-rest > *, .challenge-results`;
 
 /** Returns the bounds of the visible elements that match. */
 export function measureAll(selector: string | undefined): readonly PageRect[] {

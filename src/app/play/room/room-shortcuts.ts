@@ -1,6 +1,5 @@
 import type { RefObject } from 'react';
 import type { Game } from '../../game/game.ts';
-import { getLessonPause } from '../../game/lesson-pause.ts';
 import { useSettings } from '../../platform/services.ts';
 import type { Settings } from '../../platform/store/settings.ts';
 import type { ShortcutAction } from '../../platform/store/shortcuts.ts';
@@ -34,7 +33,7 @@ const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
   pace60: ({ game }) => game.pacer.setPace(60),
   step: ({ game }) => game.pacer.setPace('step'),
   nextEvent: ({ game }) => {
-    const lesson = getLessonPause(game).get();
+    const lesson = game.lesson.pause.get();
     if (lesson !== null) lesson.proceed();
     else if (game.pacer.pace() !== 'nextEvent') game.pacer.skip();
   },

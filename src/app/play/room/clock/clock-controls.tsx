@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { isShift } from '#domain/selectors';
 import { isClockForced, isQuietShift, type Pace, type Pacer } from '#session';
 import type { Game } from '../../../game/game.ts';
-import { continueLesson, getLessonPause } from '../../../game/lesson-pause.ts';
+import { continueLesson } from '../../../game/lesson.ts';
 import { formatSpan } from '../../../game/span-text.ts';
 import { usePaceStatus, useSessionValue, useThrottledWorld } from '../../../game/use-frame.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
@@ -21,7 +21,7 @@ const formatSpeed = (speed: number): string => `${speed === 0.25 ? '¼' : speed}
 export function toggleClock(game: Game): void {
   const { pacer } = game;
   const { pace, needsTime } = pacer.status();
-  const lesson = getLessonPause(game).get();
+  const lesson = game.lesson.pause.get();
   if (lesson !== null) lesson.proceed();
   else if (pace === 'paused') pacer.resume(!needsTime);
   else pacer.setPace('paused');
@@ -101,7 +101,7 @@ function SpeedMenu(props: {
 /** Names the destination of a skip, and asks first if the skip has a cost. It also continues a lesson. */
 function SkipButton({ game }: { readonly game: Game }) {
   const { pacer, session } = game;
-  const lesson = useStore(getLessonPause(game));
+  const lesson = useStore(game.lesson.pause);
   const { t } = useTranslation('room');
   const world = useThrottledWorld(session);
   const { plan: running, question, needsTime } = usePaceStatus(pacer);

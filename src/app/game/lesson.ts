@@ -1,5 +1,4 @@
 import { createStore, type Store } from '../platform/store/external-store.ts';
-import type { Game } from './game.ts';
 
 /** The clock is waiting for the trainee to read a step of the coach's explanation (T7). */
 export interface LessonPause {
@@ -11,13 +10,14 @@ export interface LessonPause {
 /** A click within this time was meant for whatever the screen showed before. */
 const REACTION_MS = 900;
 
-const pauseByGame = new WeakMap<Game, Store<LessonPause | null>>();
-
-export function getLessonPause(game: Game): Store<LessonPause | null> {
-  const store = pauseByGame.get(game) ?? createStore<LessonPause | null>(null);
-  pauseByGame.set(game, store);
-  return store;
+/** The trainee's place in the coach's explanation. It outlasts the coach, which a dialog box unmounts. */
+export interface Lesson {
+  readonly pause: Store<LessonPause | null>;
+  /** The keys of the steps that the trainee has read. */
+  readonly read: Set<string>;
 }
+
+export const createLesson = (): Lesson => ({ pause: createStore<LessonPause | null>(null), read: new Set() });
 
 /** Continues the lesson, unless the press is a late click or the second half of a double-click. */
 export function continueLesson({ proceed, shownAt }: LessonPause, pointerType: string): void {
