@@ -14,7 +14,7 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
   const { session } = game;
   const world = useThrottledWorld(session);
   const { quarter, isInReview } = getYear(world);
-  const latest = usePagerMessages(world, session.level).at(-1);
+  const latest = usePagerMessages(world, session).at(-1);
   const daysLeft = Math.ceil((quarter * QUARTER_MS - world.now) / hours(24));
   return (
     <section className="goal year-goal" aria-label={t('title')}>

@@ -9,6 +9,7 @@ import {
   getScsiPortStatus,
   hasPower,
   hasPowerButton,
+  isBuildingWithoutPower,
   isDeviceOn,
   isPowerSource,
   isWindowsRunning,
@@ -55,6 +56,7 @@ export function buildRackViewModel(
         : [],
     ),
     hidesCauses: !showsInternals,
+    isDark: isBuildingWithoutPower(world),
   };
 }
 

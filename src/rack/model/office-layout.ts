@@ -22,7 +22,7 @@ export interface OfficeLayout {
   readonly room: Size;
   readonly floors: readonly RectMm[];
   readonly desks: readonly RectMm[];
-  /** Null for a single row of desks, which has no title either. */
+  /** Null for a single row or column of desks, which has no title either. */
   readonly mail: RectMm | null;
 }
 
@@ -45,14 +45,34 @@ const leavesEnough = (room: Size, space: Size, frame: Size): boolean =>
   getZoom(room, frame) >= MIN_RACK_SCALE * getZoom(space, frame);
 
 /**
- * Puts the office at the right of `space`, or else in one row below the racks. Returns null if the equipment in
+ * Puts the office at the right of `space`, or else in one row or column. Returns null if the equipment in
  * `frame` needs that room, unless `isUrgent` says that users are affected.
  */
 export function layoutOffice(space: Size, frame: Size, isUrgent = false): OfficeLayout | null {
   const beside = layoutBuilding(space);
   if (space.height >= MIN_HEIGHT && leavesEnough(beside.room, space, frame)) return beside;
+  if (space.height < ROW.minSpace) return isUrgent ? layoutColumn(space) : null;
   const below = layoutRow(space);
-  return space.height >= ROW.minSpace && (isUrgent || leavesEnough(below.room, space, frame)) ? below : null;
+  return isUrgent || leavesEnough(below.room, space, frame) ? below : null;
+}
+
+/** A low canvas limits the racks by its height, so one column of desks beside them costs the least. */
+function layoutColumn({ width, height }: Size): OfficeLayout {
+  const x = width - ROW.deskWidth - 2 * GAP;
+  const floor = { x: x + GAP, y: GAP / 2, width: ROW.deskWidth, height: height - GAP };
+  const count = Math.max(1, Math.floor(floor.height / (ROW.height - 2 * GAP)));
+  const pitch = floor.height / count;
+  return {
+    area: { x, y: 0, width: width - x, height },
+    room: { width: x, height },
+    floors: [floor],
+    desks: Array.from({ length: count }, (_, index) => ({
+      ...floor,
+      y: floor.y + index * pitch,
+      height: pitch,
+    })),
+    mail: null,
+  };
 }
 
 function layoutRow({ width, height }: Size): OfficeLayout {

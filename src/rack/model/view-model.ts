@@ -183,6 +183,8 @@ export interface RackViewModel {
   readonly looseCables?: readonly LooseCable[];
   /** Set where the trainee must find the cause. Tooltips then describe an LED instead of explaining it. */
   readonly hidesCauses?: boolean;
+  /** Set while the building has no power. The equipment is drawn as usual, so that it stays readable. */
+  readonly isDark?: boolean;
   readonly cart?: CartView | undefined;
 }
 

@@ -69,11 +69,22 @@ function paintPerson(context: Context, state: Mood, person: number): void {
   );
 }
 
-function paintDesk(context: Context, state: DeskState, person: number): void {
+/** Dims what has been painted so far, except where the light of the screen reaches it. */
+function paintShade(context: Context): void {
+  const shade = context.createRadialGradient(30, 22, 8, 30, 22, 28);
+  shade.addColorStop(0, 'rgba(10,24,60,0.3)');
+  shade.addColorStop(1, 'rgba(4,8,24,0.8)');
+  Object.assign(context, { globalCompositeOperation: 'source-atop', fillStyle: shade });
+  context.fillRect(0, 0, DESK.width, DESK.height);
+  context.globalCompositeOperation = 'source-over';
+}
+
+function paintDesk(context: Context, state: DeskState, person: number, isDark: boolean): void {
   const isDown = state === 'frozen' || state === 'calling';
   if (state !== 'empty') paintPerson(context, state, person);
   fillBox(context, { x: 1, y: 37, width: 48, height: 3 }, '#7d6a55', 1);
   stroke(context, 'M4 40v4M46 40v4M37 33v4', '#55616c', 2);
+  if (isDark) paintShade(context);
   fillBox(
     context,
     { x: 26, y: 17, width: 22, height: 17 },
@@ -104,13 +115,13 @@ const ring: Transition = () => ({
 });
 const cheer: Transition = ({ y }) => ({ y: { from: y - 7, to: y }, duration: 500, ease: 'Bounce.easeOut' });
 
-function listDeskSprites(state: DeskState, cell: RectMm, person: number): readonly Sprite[] {
+function listDeskSprites(state: DeskState, cell: RectMm, person: number, isDark: boolean): readonly Sprite[] {
   const x = Math.round(cell.x + (cell.width - DESK.width) / 2);
   const y = Math.round(cell.y + cell.height - DESK.height - 1);
   const art = {
-    key: `desk ${state} ${person}`,
+    key: `desk ${state} ${person} ${isDark}`,
     bounds: { x: 0, y: 0, ...DESK },
-    paint: (context: Context) => paintDesk(context, state, person),
+    paint: (context: Context) => paintDesk(context, state, person, isDark),
   };
   const desk = { id: art.key, x, y, depth: DEPTH.part, art, ...(state === 'relieved' && { enter: cheer }) };
   if (state !== 'calling') return [desk];
@@ -158,7 +169,7 @@ export function listOfficeSprites(
   const tray = layout.mail;
   return [
     fixed('office', [title, isDark], layout.area, (context) => paintBuilding(context, layout, title, isDark)),
-    ...layout.desks.flatMap((cell, index) => listDeskSprites(shown[index] ?? 'empty', cell, index)),
+    ...layout.desks.flatMap((cell, index) => listDeskSprites(shown[index] ?? 'empty', cell, index, isDark)),
     ...(mail === null || tray === null
       ? []
       : [fixed('mail', mail, tray, (context) => paintMail(context, tray, mail.caption, count))]),

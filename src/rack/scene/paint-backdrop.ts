@@ -9,16 +9,40 @@ const TITLE_WIDTH = 216;
 type Context = CanvasRenderingContext2D;
 
 /** Fills an area with everything around the racks: the walls, floor, lights and cable tray. */
-export function paintWalls(context: Context, layout: RoomLayout, area: RectMm, zoom: number): void {
+export function paintWalls(
+  context: Context,
+  layout: RoomLayout,
+  area: RectMm,
+  zoom: number,
+  isDark: boolean,
+): void {
   const floorY = layout.height - rackDimensions.floor - 20;
-  paintWall(context, layout, area, floorY);
+  paintWall(context, area, floorY);
+  if (!isDark) paintLightOnWall(context, layout, area, floorY);
   paintFloor(context, layout, area, floorY);
   for (const rack of layout.racks) paintRackShadow(context, rack, floorY);
   paintTray(context, layout);
-  paintLights(context, layout);
+  paintLights(context, layout, isDark);
   paintSites(context, layout, area);
   for (const rack of layout.racks) paintReflection(context, rack, zoom);
+  if (isDark) paintBlackout(context, layout, area);
   paintVignette(context, area);
+}
+
+/** Darkens the room, and switches on an emergency light above each rack. */
+function paintBlackout(context: Context, { racks }: RoomLayout, area: RectMm): void {
+  context.fillStyle = 'rgba(1,2,6,0.8)';
+  context.fillRect(area.x, area.y, area.width, area.height);
+  for (const rack of racks) {
+    const x = rack.x + rack.width / 2;
+    const glow = context.createRadialGradient(x, 20, 20, x, 20, 560);
+    glow.addColorStop(0, 'rgba(255,150,50,0.34)');
+    glow.addColorStop(1, 'rgba(255,120,30,0)');
+    context.fillStyle = glow;
+    context.fillRect(x - 560, area.y, 1120, area.height);
+    context.fillStyle = '#ffc27a';
+    context.fillRect(x - 26, 10, 52, 10);
+  }
 }
 
 /** Names each site, and separates its room from the previous one with walls that only the cable tray crosses. */
@@ -42,8 +66,7 @@ function paintSites(context: Context, { racks }: RoomLayout, area: RectMm): void
   }
 }
 
-/** Fills the area with the wall and adds the fading light from the ceiling fixtures. */
-function paintWall(context: Context, layout: RoomLayout, area: RectMm, floorY: number): void {
+function paintWall(context: Context, area: RectMm, floorY: number): void {
   const wall = context.createLinearGradient(0, 0, 0, floorY);
   wall.addColorStop(0, '#1a232b');
   wall.addColorStop(0.25, '#2a3742');
@@ -58,6 +81,10 @@ function paintWall(context: Context, layout: RoomLayout, area: RectMm, floorY: n
     context.fillStyle = 'rgba(255,255,255,0.035)';
     context.fillRect(x + 1.6, area.y, 1.4, floorY - area.y);
   }
+}
+
+/** Adds the fading light from the ceiling fixtures. */
+function paintLightOnWall(context: Context, layout: RoomLayout, area: RectMm, floorY: number): void {
   for (const rack of layout.racks) {
     const middle = rack.x + rack.width / 2;
     const pool = context.createRadialGradient(middle, 40, 60, middle, 40, 760);
@@ -132,14 +159,14 @@ function paintTray(context: Context, layout: RoomLayout): void {
   context.restore();
 }
 
-function paintLights(context: Context, layout: RoomLayout): void {
+function paintLights(context: Context, layout: RoomLayout, isDark: boolean): void {
   for (const rack of layout.racks) {
     const x = rack.x + rack.width / 2;
     const halo = context.createRadialGradient(x, 20, 20, x, 20, 340);
     halo.addColorStop(0, 'rgba(215,238,255,0.34)');
     halo.addColorStop(1, 'rgba(215,238,255,0)');
     context.fillStyle = halo;
-    context.fillRect(x - 340, -60, 680, 260);
+    if (!isDark) context.fillRect(x - 340, -60, 680, 260);
     paintRoomFixture(context, 'ceiling-light', x - 230, 4);
   }
 }

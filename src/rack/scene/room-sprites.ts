@@ -31,7 +31,7 @@ export function listRoomSprites(state: RoomState, bounds: RectMm): readonly Spri
   const { viewModel, layout, highlight } = state;
   const part = layout.parts.get(highlight.part ?? '');
   return [
-    getWallSprite(layout, inflateRect(bounds, 8)),
+    getWallSprite(layout, inflateRect(bounds, 8), viewModel.isDark === true),
     ...listRackSprites(state),
     ...viewModel.devices.flatMap((device) => listDeviceSprites(device, state)),
     ...state.routes.flatMap((route) => getCableSprites(route, highlight.cables)),
@@ -42,10 +42,10 @@ export function listRoomSprites(state: RoomState, bounds: RectMm): readonly Spri
   ];
 }
 
-function getWallSprite(layout: RoomLayout, bounds: RectMm): Sprite {
-  const key = JSON.stringify([bounds, layout.racks]);
+function getWallSprite(layout: RoomLayout, bounds: RectMm, isDark: boolean): Sprite {
+  const key = JSON.stringify([bounds, layout.racks, isDark]);
   const paint = (context: CanvasRenderingContext2D, zoom: number) =>
-    paintWalls(context, layout, bounds, zoom);
+    paintWalls(context, layout, bounds, zoom, isDark);
   return { id: 'wall', x: 0, y: 0, depth: DEPTH.wall, art: { key, bounds, paint } };
 }
 

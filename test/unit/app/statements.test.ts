@@ -52,6 +52,9 @@ describe('the office', () => {
     ];
     expect(layoutOffice(small, frame)).toBeNull();
     expect(layoutOffice(small, frame, true)?.desks).toHaveLength(6);
+    const low = { width: 680, height: 150 };
+    expect(layoutOffice(low, frame)).toBeNull();
+    expect(layoutOffice(low, frame, true)).toMatchObject({ room: { height: 150 }, desks: { length: 3 } });
   });
 
   it('is nearly empty at night and on Sunday, and still shows an outage', () => {

@@ -54,6 +54,31 @@ const managerQuestions: Readonly<Partial<Record<OutageCallTextKey, StatusRequest
 export const findStatusRequest = (turn: OutageCallTextKey): StatusRequest | undefined =>
   callerOf(turn) === MANAGER ? managerQuestions[turn] : { to: turn, question: 'status' };
 
+/** The unannounced outage of one service. If it is ongoing, `until` is the current time. */
+export interface Outage {
+  readonly event: DomainEvent & { readonly type: 'users.lost' };
+  readonly until: SimTime;
+}
+
+export function listOutages(events: readonly DomainEvent[], now: SimTime): readonly Outage[] {
+  const ended: Outage[] = [];
+  const ongoing = new Map<string, Outage['event']>();
+  // Planned maintenance is announced, so users do not call about it (GX-24).
+  const underMaintenance = new Set<string>();
+  for (const event of events) {
+    if (event.type === 'users.restored') {
+      const lost = ongoing.get(event.data.evs);
+      if (lost !== undefined) ended.push({ event: lost, until: event.at });
+      ongoing.delete(event.data.evs);
+    } else if (event.type === 'goexchange.started') underMaintenance.add(event.data.evs);
+    else if (event.type === 'goexchange.completed' || event.type === 'goexchange.failed')
+      underMaintenance.delete(event.data.evs);
+    else if (event.type === 'users.lost' && !underMaintenance.has(event.data.evs))
+      ongoing.set(event.data.evs, event);
+  }
+  return [...ended, ...[...ongoing.values()].map((event) => ({ event, until: now }))];
+}
+
 /**
  * Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. After a
  * status update, the manager does not call again during the same outage.
@@ -65,31 +90,15 @@ export function listOutageCalls(
   updates: readonly StatusUpdate[] = [],
 ): readonly Call[] {
   const calls = [...(hasLateCalls ? [lateCall] : []), ...userCalls, ...(hasManager ? managerCalls : [])];
-  const found: Call[] = [];
-  const outages = new Map<string, DomainEvent & { readonly type: 'users.lost' }>();
-  const addCalls = (evs: string, until: SimTime) => {
-    const event = outages.get(evs);
-    if (event === undefined) return;
-    outages.delete(evs);
-    for (const [afterMs, turn] of calls) {
+  const found = listOutages(events, now).flatMap(({ event, until }) =>
+    calls.flatMap(([afterMs, turn]) => {
       const at = ms(event.at + afterMs);
       const isInformed =
         callerOf(turn) === MANAGER &&
         updates.some((sent) => sent.to === MANAGER && sent.at >= event.at && sent.at < at);
-      if (at <= until && !isInformed) found.push({ event, at, turn, params: event.data });
-    }
-  };
-  // Planned maintenance is announced, so users do not call about it (GX-24).
-  const underMaintenance = new Set<string>();
-  for (const event of events) {
-    if (event.type === 'users.restored') addCalls(event.data.evs, event.at);
-    else if (event.type === 'goexchange.started') underMaintenance.add(event.data.evs);
-    else if (event.type === 'goexchange.completed' || event.type === 'goexchange.failed')
-      underMaintenance.delete(event.data.evs);
-    else if (event.type === 'users.lost' && !underMaintenance.has(event.data.evs))
-      outages.set(event.data.evs, event);
-  }
-  for (const evs of [...outages.keys()]) addCalls(evs, now);
+      return at <= until && !isInformed ? { event, at, turn, params: event.data } : [];
+    }),
+  );
   return hasManager ? [...found, ...listFollowUpCalls(events, now)] : found;
 }
 

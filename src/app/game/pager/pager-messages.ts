@@ -5,13 +5,21 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { type SimTime, toPlainText } from '#kernel';
 import type { ColleagueMistakeRef } from '#levels';
-import { findStatusRequest, isReminder, listOutageCalls, MANAGER, type OutageCallTextKey } from './calls.ts';
+import {
+  findStatusRequest,
+  isReminder,
+  listOutageCalls,
+  listOutages,
+  MANAGER,
+  type OutageCallTextKey,
+} from './calls.ts';
 import { type Character, findSender } from './characters.ts';
 import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
 import { createReactionCard, listReactions } from './manager-reactions.ts';
 import { mergeRepeats, type RepeatableMessage } from './merge-repeats.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
 import { listProductionEvents } from './production-events.ts';
+import { isRemark, listRemarks, type RemarkTextKey } from './remarks.ts';
 import type { StatusRequest } from './status-updates.ts';
 import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
@@ -52,6 +60,9 @@ export interface PagerOptions {
 /** The part of the world that the pager reads: events, the current time, jobs and status updates. */
 export type PagerWorldState = Pick<World, 'events' | 'now' | 'year' | 'generation'> & {
   readonly cluster?: World['cluster'];
+  readonly ledger?: World['ledger'];
+  /** When the downtime budget of a year or a shift ran out. */
+  readonly budgetEndedAt?: number | null;
   /** The risks that are open now. A risk alert then omits those that have been removed. */
   readonly openRisks?: readonly string[];
   readonly entities: Pick<World['entities'], 'job'>;
@@ -111,7 +122,10 @@ export function createPagerMessageSelector(
     };
     const { event, at, turn } = alert;
     const needsDecision =
-      (card?.tone === 'alarm' || card?.tone === 'warning') && !isReminder(turn) && turn !== 'reaction';
+      (card?.tone === 'alarm' || card?.tone === 'warning') &&
+      !isReminder(turn) &&
+      !isRemark(turn) &&
+      turn !== 'reaction';
     const message = card && {
       id,
       at,
@@ -152,7 +166,14 @@ const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolea
 interface Alert {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket' | 'complaint' | 'reaction';
+  readonly turn:
+    | ''
+    | NetworkStatusChange['turn']
+    | OutageCallTextKey
+    | RemarkTextKey
+    | 'ticket'
+    | 'complaint'
+    | 'reaction';
   /** Distinguishes alerts that have the same event and `turn`. */
   readonly number?: number;
   /** Placeholder values for the message text. */
@@ -190,10 +211,12 @@ function listAlerts(
     .filter(
       ({ type, subject }) => subject !== unwatchedGroup && unreportedEvents[monitoring]?.test(type) !== true,
     );
+  const calls = [
+    ...listOutageCalls(events, now, { hasManager, hasLateCalls }, world.goal?.incident?.updates),
+    ...listRemarkAlerts(world, events, hasManager),
+  ];
   return [
-    ...listOutageCalls(events, now, { hasManager, hasLateCalls }, world.goal?.incident?.updates).filter(
-      (call) => world.year === undefined || !isAboutMaintenance(call),
-    ),
+    ...calls.filter((call) => world.year === undefined || !isAboutMaintenance(call)),
     ...(hasManager && goal !== undefined ? listReactions({ ...world, goal }) : []),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
     ...listComplaintReports(world.year === undefined ? world.events : events, now).map(
@@ -208,6 +231,16 @@ function listAlerts(
       return { event, at: event.at, turn: '', params };
     }),
   ];
+}
+
+function listRemarkAlerts(
+  { ledger, now, year, budgetEndedAt: endedAt = null }: PagerWorldState,
+  events: readonly DomainEvent[],
+  hasManager: boolean,
+): readonly Alert[] {
+  if (ledger === undefined) return [];
+  const turn = year !== undefined ? 'yearBudget' : hasManager ? 'shiftBudget' : null;
+  return listRemarks({ ledger, now }, listOutages(events, now), turn && { endedAt, turn });
 }
 
 /** Nobody calls about the trainee's own work while a maintenance window is open. */
@@ -234,6 +267,7 @@ const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly Do
 
 function findRequest({ event, turn }: Alert): StatusRequest | undefined {
   if (turn === '') return event.type === 'users.lost' ? { to: 'reception', question: 'status' } : undefined;
+  if (isRemark(turn)) return undefined;
   if (turn === 'ticket') return { to: ticketIdOf(event), question: 'status' };
   // After a missed estimate, the manager asks for a new one.
   if (turn === 'reaction')

@@ -81,5 +81,6 @@ export function describeOffice(world: World, disclosure: Disclosure): string {
   const counts = { affected: formatNumber(affected), total: formatNumber(Math.max(total, affected)) };
   const state = affected > 0 ? 'down' : listDesks(world, 1)[0] === 'relieved' ? 'relieved' : 'working';
   const queue = describeQueue(world, disclosure);
-  return [t(`room:office.${state}`, counts), ...(queue ? [`${queue.text}.`] : [])].join(' ');
+  const lights = isBuildingWithoutPower(world) ? [t('room:office.dark')] : [];
+  return [...lights, t(`room:office.${state}`, counts), ...(queue ? [`${queue.text}.`] : [])].join(' ');
 }

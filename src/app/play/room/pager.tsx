@@ -42,7 +42,7 @@ export function PagerPanel(props: {
   const { game, world } = props;
   const { level } = game.session;
   const { t } = useTranslation('room');
-  const messages = usePagerMessages(world, level);
+  const messages = usePagerMessages(world, game.session);
   useAnnounceMessages(messages);
   const outdated = useMemo(() => findOutdatedMessages(messages, world.events), [messages, world.events]);
   const newest = sortMessagesForDisplay(messages, (message) => !outdated.has(message));

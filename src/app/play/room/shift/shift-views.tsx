@@ -1,16 +1,17 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { type Diagnosis, listProposals, PROPOSAL_FAULT, type ShiftProposalId, type World } from '#domain';
 import { listShiftIncidents, lostUserMs } from '#domain/selectors';
 import { formatClock, formatPercent } from '#i18n';
-import { getParSoFar, isRealTimeShift, type Session } from '#session';
+import type { Session } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { formatSimulatedClock } from '../clock-text.ts';
 import { DiagnosisFields } from '../incident/diagnosis-fields.tsx';
 import { ProposalCard } from '../proposal-card.tsx';
+import { useShiftPar } from './use-shift-par.ts';
 import './shift.css';
 
 /** The share of the downtime budget below which its meter shows a warning. */
@@ -18,14 +19,7 @@ const LOW_BUDGET = 0.25;
 
 /** Returns the share of par that is left, or null if par is unknown or the shift is not in real time. */
 function useBudgetLeft(session: Session, world: World): number | null {
-  const { entries, open } = world.ledger;
-  const outageStart = Math.min(...Object.values(open).map(({ began }) => began));
-  const settledEntries = entries.filter(({ from }) => from < outageStart).length;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: par can require a replay, so it is updated only after each outage
-  const par = useMemo(
-    () => (isRealTimeShift(world) ? getParSoFar(session) : null),
-    [session, settledEntries],
-  );
+  const par = useShiftPar(session, world);
   if (par === null) return null;
   const lost = lostUserMs(world);
   return lost === 0 ? 1 : Math.max(0, 1 - lost / par);
