@@ -89,7 +89,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
       'e2e/{cluster-{application,log},event-viewer,load-balancing,majority-node-set,workstation}',
       'e2e/{property-sheet,server-screen-size,keys-and-drags,one-screen}',
     ],
-    'src/{rack,audio,app/play/rack-room}': ['e2e/{rack-*,hardware-labs,repair-by-keyboard}'],
+    'src/{rack,audio,app/play/rack-room}': ['e2e/{rack-*,office,hardware-labs,repair-by-keyboard}'],
     'src/{cluster-view,app/play/cluster-view}': ['**/*-{view,views}'],
     'src/app/{play/coach,play/room/help,game/help}': ['unit/coach/*', 'e2e/{help,*coach,first-*}'],
     'src/app/play': [
