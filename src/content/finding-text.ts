@@ -107,6 +107,8 @@ function explain(finding: Finding, context: FindingContext): Explanation {
       const part = finding.part === null ? [] : [describeMissingPart(finding.part, translate)];
       return [[say('deadEnd'), ...part].join(' '), say('leaveOut')];
     }
+    case 'repairOrder':
+      return [say('repairOrder'), say('repairFirst', { action: describeCommand(finding.step, translate) })];
     case 'slowRecovery':
       return [say('slowRecovery'), propose(finding.step)];
     case 'omittedStep': {

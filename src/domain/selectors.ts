@@ -625,7 +625,7 @@ export {
   isWrappingUp,
   WRAP_UP_MS,
 } from './run/closing.ts';
-export { findTechnicianVisit, getVisitMs } from './run/commands/call-technician.ts';
+export { findTechnicianVisit, getVisitMs, listFaultsBehindReport } from './run/commands/call-technician.ts';
 export {
   findDelegation,
   isDelegationOffered,

@@ -5,6 +5,7 @@ import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
+import { startVariant } from '../support/level-variants.ts';
 import { clockAt, setSpeed } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { expandDebrief, exportRun, importRun, reloadAtRoute } from '../support/screens/game-page.ts';
@@ -115,4 +116,38 @@ it('a trainee answers a call with a status update', async () => {
   await page.getByText(/^You, .*: We are investigating the problem\.$/).waitFor();
   await button(page, 'Reply to Sales').click();
   expect(await findScreenProblems(page, 'status update', 'dialog')).toEqual([]);
+});
+
+it('the manager holds a trainee to an estimate, and the debrief names the wrong order of repairs', async () => {
+  const session = startVariant('75-one-technician', 'router-down');
+  session.advanceTo(ms(minutes(2)));
+  session.submit({ type: 'callTechnician', fault: 'dnsServer', target: { kind: 'cluster' } });
+  session.advanceTo(ms(minutes(4.5)));
+  const page = await sharedGamePage();
+  await importRun(page, session);
+  await setSpeed(page, 'Pause');
+  await button(page, 'Reply to Your manager').press('Enter');
+  await page.getByRole('radio', { name: 'Service will be back within 2 minutes.' }).check();
+  expect(await findScreenProblems(page, 'estimate', 'dialog')).toEqual([]);
+  await button(page, 'Send').click();
+  await page.getByText('Then I’ll tell everyone to stay at their desks.').waitFor();
+  await setSpeed(page, '60×');
+  await page.getByText('Your 2 minutes are up').first().waitFor();
+  await setSpeed(page, 'Pause');
+  expect(await findScreenProblems(page, 'missed estimate', '.side-pager')).toEqual([]);
+
+  session.submit({ type: 'postStatusUpdate', to: 'manager', status: 'within2' });
+  session.advanceTo(ms(minutes(7.5)));
+  session.submit({
+    type: 'callTechnician',
+    fault: 'gateway',
+    target: { kind: 'network', network: 'Public' },
+  });
+  session.advanceTo(ms(minutes(15)));
+  session.submit({ type: 'closeIncident' });
+  await page.goto(`${inject('baseUrl')}#/`);
+  await importRun(page, session);
+  await page.getByText('That visit delayed the repair that users depended on.').first().waitFor();
+  await page.getByText(/you promised service within 2 minutes/).waitFor();
+  expect(await findScreenProblems(page, 'debrief of a shift')).toEqual([]);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { seconds } from '#kernel';
-import { createSession } from '#session';
+import { exhaust, seconds } from '#kernel';
+import { analyzeRunStepwise, createSession, findClosestMistake, listFindings } from '#session';
+import { startVariant } from '../support/level-variants.ts';
 import { playPolicy, type ShiftPolicy } from '../support/shift-policies.ts';
 import { getBuiltInLevel } from './support.ts';
 
@@ -17,6 +18,22 @@ const fixedPolicies = (['always', 'never'] as const).flatMap((moves) =>
   (['firstAlert', 'latestAlert'] as const).flatMap((priority) =>
     [false, true].map((triesAnotherPort) => ({ moves, priority, triesAnotherPort })),
   ),
+);
+
+it.each([
+  ['failover-works', 'firstAlert', 'repairOrder', 'repairs-path-first'],
+  ['router-down', 'firstAlert', 'repairOrder', 'repairs-dns-first'],
+  ['router-restarts', 'latestAlert', 'repairOrder', 'calls-for-restarting-router'],
+  ['dns-blocks-failover', 'latestAlert', 'repairOrder', 'repairs-adapter-first'],
+  ['dns-blocks-failover', 'firstAlert', 'step.moveGroup', null],
+] as const)(
+  'in %s, waiting and following the %s leads to the finding %s',
+  (variant, priority, id, mistake) => {
+    const policy = { moves: 'never', priority, triesAnotherPort: false } as const;
+    const session = playPolicy(startVariant(level.id, variant), policy, seconds(75));
+    expect(listFindings(session, exhaust(analyzeRunStepwise(session)))[0]?.id).toBe(id);
+    if (mistake !== null) expect(findClosestMistake(session)).toBe(mistake);
+  },
 );
 
 describe('level 75 on 20 seeds', () => {

@@ -1,4 +1,5 @@
 import type { Command, Medal } from '#domain';
+import { serializeCanonical } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { createSession } from '../create-session.ts';
 import { canStartLevel } from '../initial-world.ts';
@@ -16,6 +17,7 @@ interface RunOutline {
 /** Identifies an action by its type and destination, ignoring settings in which equivalent runs can differ. */
 function actionKey(command: Command): string {
   if (command.type === 'connectCable' || command.type === 'backUpStores') return command.type;
+  if (command.type === 'callTechnician') return serializeCanonical(command);
   // The same property sheet repairs and breaks Outlook Web Access, so this setting tells the runs apart.
   if (command.type === 'setProtocolProperties' && command.formsAuthentication === true)
     return 'enableFormsAuthentication';

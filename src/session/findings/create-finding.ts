@@ -45,6 +45,7 @@ function getId(detail: FindingDetail, action: Command | null): string {
       const { outage } = detail;
       return outage.kind === 'incident' ? `fault.${outage.incident.faultKind}` : `year.${outage.kind}`;
     }
+    case 'repairOrder':
     case 'lateRepair':
     case 'waiting':
     case 'wrongDiagnosis':

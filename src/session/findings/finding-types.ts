@@ -47,6 +47,8 @@ export type FindingDetail =
   | { readonly kind: 'ownOutage'; readonly isOverrun: boolean; readonly userMs: number }
   /** A replay without the action has `userMs` less downtime. */
   | { readonly kind: 'costlyAction'; readonly userMs: number }
+  /** The technician was sent elsewhere while users depended on the repair that `step` requests. */
+  | { readonly kind: 'repairOrder'; readonly step: Command }
   | { readonly kind: 'lateRepair'; readonly fault: DomainEvent }
   | { readonly kind: 'waiting'; readonly userMs: number; readonly isCase: boolean }
   /** `days` is the contract's limit for a repair or between backups. */

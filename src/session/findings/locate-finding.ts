@@ -74,6 +74,7 @@ function getSubject(world: World, finding: Finding): Subject {
       return { names: listNames(finding.part.params), command: finding.step };
     case 'omittedStep':
     case 'slowRecovery':
+    case 'repairOrder':
     case 'lateStep':
       return { names: [], command: finding.step };
     case 'lateRepair':

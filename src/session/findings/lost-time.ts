@@ -10,6 +10,7 @@ import { sumLoss } from '../scoring/allowances.ts';
 import type { Session } from '../session-types.ts';
 import { createFinding } from './create-finding.ts';
 import type { Finding } from './finding-types.ts';
+import { findWrongRepairOrder } from './repair-order.ts';
 
 /** The results of a run's replays. */
 export type Replays = Pick<RunAnalysis, 'mistakes' | 'spared' | 'wayOut'>;
@@ -56,6 +57,8 @@ export function listReplayedFindings(session: Session, { mistakes, spared }: Rep
 
 function listIncidentFindings(session: Session, report: ScoreReport, replays: Replays) {
   const { costly, exposures } = listReplayedFindings(session, replays);
+  const order = findWrongRepairOrder(session);
+  if (order !== null) return [order, ...costly, ...exposures];
   if (explainsExcessDowntime(replays.mistakes[0], report)) return [...costly, ...exposures];
   const all = replays.spared.find(({ weakness }) => weakness === 'all');
   // If the weaknesses account for the whole excess, users did not wait for the trainee.

@@ -128,10 +128,12 @@ export function listObstacles(session: Session, wayOut: WayOut | null): readonly
 /** Finds the first step that the trainee took only after a failure for which it would have prepared the cluster. */
 function findLateStep(world: World, steps: readonly RunStep[]): Finding | undefined {
   const outages = world.events.filter(({ type, cause }) => type === 'users.lost' && cause.kind === 'fault');
-  const late = steps.flatMap((step) => {
+  const late = steps.flatMap((step, index) => {
     const dueAt = findDueTime(world, { ...step, untilObjective: null }) ?? Number.POSITIVE_INFINITY;
+    // The solution itself takes the step only after these faults.
+    const awaited = steps.slice(0, index + 1).map(({ untilFault }) => `fault:${untilFault}`);
     const isOwnFault = ({ cause }: DomainEvent) =>
-      cause.kind === 'fault' && [step.fault, step.cause?.fault].some((id) => id === cause.fault);
+      cause.kind === 'fault' && [step.fault, step.cause?.fault, ...awaited].includes(cause.fault);
     const outage = outages.findLast(
       (one) => dueAt < one.at && one.at < (step.givenAt ?? 0) && !isOwnFault(one),
     );

@@ -12,7 +12,7 @@ interface TopicContents {
   /** The commands of omitted steps, dead ends and avoidable outages, and the kinds of cable. */
   readonly step?: readonly (CommandType | 'power' | 'fc' | 'lan' | 'crossover')[];
   /** The IDs that have only one part. */
-  readonly other?: readonly ('lateRepair' | 'wrongDiagnosis')[];
+  readonly other?: readonly ('lateRepair' | 'repairOrder' | 'wrongDiagnosis')[];
   /** Handbook pages, which identify the topics of questions. */
   readonly page?: readonly string[];
   /** Facts, for questions whose handbook page covers several topics. */
@@ -232,7 +232,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
     mailLoss: ['repair'],
     page: ['database-repair'],
   },
-  'on-call/priorities': { lab: [36, 37, 38, 49, 75] },
+  'on-call/priorities': { other: ['repairOrder'], lab: [36, 37, 38, 49, 75] },
   'on-call/alerts': { unsafe: ['noNeedlessCalls'], cause: ['falseAlarm'], lab: [40] },
   'on-call/threshold': { weakness: ['failoverOff', 'failoversUnlimited'], page: ['failover-limits'] },
   'design-challenges/shared-parts': { lab: [55, 56, 57, 58, 59, 60] },

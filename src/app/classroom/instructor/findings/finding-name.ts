@@ -87,8 +87,8 @@ export function explainFinding(finding: ReportedFinding) {
     fact: isRepeat ? '' : fullFact,
     advice: name.includes(advice) ? '' : advice,
   };
-  if (!('step' in finding) || finding.step === null || finding.sharedSource || finding.kind === 'lateStep')
-    return text;
+  const wasTaken = finding.kind === 'lateStep' || finding.kind === 'repairOrder';
+  if (!('step' in finding) || finding.step === null || finding.sharedSource || wasTaken) return text;
   const isNamed = finding.kind === 'omittedStep' || finding.kind === 'slowRecovery';
   return { ...text, advice: isNamed ? '' : quote('step', finding.step) };
 }
