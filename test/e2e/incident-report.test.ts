@@ -118,13 +118,18 @@ it('a trainee answers a call with a status update', async () => {
   expect(await findScreenProblems(page, 'status update', 'dialog')).toEqual([]);
 });
 
-it('the manager holds a trainee to an estimate, and the debrief names the wrong order of repairs', async () => {
+/** The router has failed, but the technician is repairing DNS, and the manager has asked for an estimate. */
+function startWithWrongRepair() {
   const session = startVariant('75-one-technician', 'router-down');
   session.advanceTo(ms(minutes(2)));
   session.submit({ type: 'callTechnician', fault: 'dnsServer', target: { kind: 'cluster' } });
   session.advanceTo(ms(minutes(4.5)));
+  return session;
+}
+
+it('the manager holds a trainee to an estimate', async () => {
   const page = await sharedGamePage();
-  await importRun(page, session);
+  await importRun(page, startWithWrongRepair());
   await setSpeed(page, 'Pause');
   await button(page, 'Reply to Your manager').press('Enter');
   await page.getByRole('radio', { name: 'Service will be back within 2 minutes.' }).check();
@@ -135,7 +140,10 @@ it('the manager holds a trainee to an estimate, and the debrief names the wrong 
   await page.getByText('Your 2 minutes are up').first().waitFor();
   await setSpeed(page, 'Pause');
   expect(await findScreenProblems(page, 'missed estimate', '.side-pager')).toEqual([]);
+});
 
+it('the debrief of a shift names a wrong order of repairs and a missed estimate', async () => {
+  const session = startWithWrongRepair();
   session.submit({ type: 'postStatusUpdate', to: 'manager', status: 'within2' });
   session.advanceTo(ms(minutes(7.5)));
   session.submit({
@@ -145,7 +153,7 @@ it('the manager holds a trainee to an estimate, and the debrief names the wrong 
   });
   session.advanceTo(ms(minutes(15)));
   session.submit({ type: 'closeIncident' });
-  await page.goto(`${inject('baseUrl')}#/`);
+  const page = await sharedGamePage();
   await importRun(page, session);
   await page.getByText('That visit delayed the repair that users depended on.').first().waitFor();
   await page.getByText(/you promised service within 2 minutes/).waitFor();

@@ -117,7 +117,7 @@ export function createPagerMessageSelector(
     const { type } = alert.event;
     const kind = {
       isTicket: alert.turn === 'ticket',
-      isOutage: type === 'users.lost' && alert.turn !== 'reaction',
+      isOutage: type === 'users.lost',
       ...((type === 'power.overloaded' || type === 'breaker.tripped') && { isUrgent: true }),
     };
     const { event, at, turn } = alert;

@@ -22,7 +22,7 @@ import { usePagerMessages } from './use-pager-messages.ts';
 import './pager.css';
 
 /** The share of the sidebar's height that the messages can use until the list is expanded. */
-const HEIGHT_SHARE = { normal: 0.3, onCall: 0.45, compact: 0.15 };
+const HEIGHT_SHARE = { normal: 0.3, onCall: 0.55, compact: 0.15 };
 const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
   alarm: 'alarm',
   warning: 'warning',
