@@ -24,6 +24,7 @@ it('puts a submitted design into production, and resumes the year after a reload
   await tabAndPress(button('Start the year'));
 
   await page.getByText('Expect a power failure.').waitFor();
+  await tabAndPress(page.getByText(/^Buy spares and devices/));
   await tabAndPress(button(/^Buy Power supply/));
   await page.getByText('1 in stock').waitFor();
   await button('Start quarter 1').click();
@@ -59,6 +60,10 @@ it('answers a change request, accepts the rollback, and defers the revised plan'
   await tabAndPress(button('Review the request…'));
   await page.getByText('I will set a new password in Active Directory').waitFor();
   expect(await findScreenProblems(page, 'change request')).toEqual([]);
+  const viewport = page.viewportSize() ?? expect.fail();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await button('Approve for the window').click({ trial: true });
+  await page.setViewportSize(viewport);
   await tabAndPress(button('Approve now'));
   await page.locator('.pager').getByText('Tom has taken Exchange offline').waitFor();
   while (!(await button('Roll back').isVisible())) await skipAhead(page);

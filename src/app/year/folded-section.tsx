@@ -1,12 +1,8 @@
 import { type ReactNode, useState } from 'react';
 
 /** A part of a review or a result that opens on request. Its content is rendered only while it is open. */
-export function FoldedSection(props: {
-  readonly title: string;
-  readonly startsOpen?: boolean;
-  readonly children: ReactNode;
-}) {
-  const [isOpen, setOpen] = useState(props.startsOpen === true);
+export function FoldedSection(props: { readonly title: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
   return (
     <details
       open={isOpen}

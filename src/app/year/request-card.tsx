@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { flushSync } from 'react-dom';
+import { createPortal, flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import {
   findMaintenanceWindow,
@@ -62,12 +62,15 @@ function OpenRequest(props: RequestCardProps) {
           {t('request.open')}
         </ActionButton>
       </div>
-      {isOpen && (
-        <ModalDialog title={title} onClose={() => setOpen(false)}>
-          <RequestFacts world={props.world} proposal={props.proposal} />
-          <Answers {...props} onAnswer={afterAnswer} onClose={() => setOpen(false)} />
-        </ModalDialog>
-      )}
+      {/* A narrow window hides the sidebar, and a hidden modal dialog would block the page. */}
+      {isOpen &&
+        createPortal(
+          <ModalDialog size="wide" title={title} onClose={() => setOpen(false)}>
+            <RequestFacts world={props.world} proposal={props.proposal} />
+            <Answers {...props} onAnswer={afterAnswer} onClose={() => setOpen(false)} />
+          </ModalDialog>,
+          document.querySelector('.app-screen') ?? document.body,
+        )}
     </Card>
   );
 }

@@ -55,13 +55,13 @@ export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
           {quarter > 1 && (
             <SectionCard className="debrief-card year-stack" title={t('review.soFar')}>
               <BudgetMeter scores={getYearScores(world)} now={world.now} />
-              <YearTimeline lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
+              <YearTimeline width="half" lines={lines} now={world.now} targetMinutes={rules.targetMinutes} />
               <StoryList lines={lines.filter(({ at, noticedAt }) => noticedAt >= from && at <= world.now)} />
             </SectionCard>
           )}
         </div>
         <div className="debrief-sections">
-          <FoldedSection title={t('review.shop', { money: formatDollars(money) })} startsOpen={quarter === 1}>
+          <FoldedSection title={t('review.shop', { money: formatDollars(money) })}>
             <SparesShop session={session} world={world} />
             <DeviceShop session={session} world={world} />
           </FoldedSection>

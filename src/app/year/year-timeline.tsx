@@ -13,12 +13,16 @@ const toPercent = (at: number): string => `${(100 * at) / YEAR_MS}%`;
 const TALLEST_SHARE = 0.5;
 
 /** Two labels that are closer than this would overlap, so only the longer outage has one. */
-const LABEL_GAP_MS = YEAR_MS / 30;
+const LABEL_GAPS_MS = { full: YEAR_MS / 30, half: YEAR_MS / 14 };
 
-const hasLabel = (line: Pick<StoryLine, 'id' | 'at' | 'minutes'>, row: readonly StoryLine[]): boolean =>
+const hasLabel = (
+  line: Pick<StoryLine, 'id' | 'at' | 'minutes'>,
+  row: readonly StoryLine[],
+  gapMs: number,
+): boolean =>
   line.minutes >= 1 &&
-  row.filter(({ at }) => Math.abs(at - line.at) < LABEL_GAP_MS).toSorted((a, b) => b.minutes - a.minutes)[0]
-    ?.id === line.id;
+  row.filter(({ at }) => Math.abs(at - line.at) < gapMs).toSorted((a, b) => b.minutes - a.minutes)[0]?.id ===
+    line.id;
 
 function listMonths(): readonly { readonly name: string; readonly at: number }[] {
   const start = toYearDate(0);
@@ -33,9 +37,11 @@ export function YearTimeline(props: {
   readonly lines: readonly StoryLine[];
   readonly now: number;
   readonly targetMinutes: number;
+  /** The share of the page that the timeline spans. */
+  readonly width?: keyof typeof LABEL_GAPS_MS;
 }) {
   const { t } = useTranslation('year');
-  const { lines, now, targetMinutes } = props;
+  const { lines, now, targetMinutes, width = 'full' } = props;
   const drawMarks = (isPlanned: boolean) => (
     <div className="year-marks" data-planned={isPlanned}>
       {lines
@@ -51,7 +57,7 @@ export function YearTimeline(props: {
               height: `${35 + 65 * Math.min(1, minutes / targetMinutes / TALLEST_SHARE)}%`,
             }}
           >
-            {hasLabel({ id, at, minutes }, row) && (
+            {hasLabel({ id, at, minutes }, row, LABEL_GAPS_MS[width]) && (
               <span>{formatMinutes(minutes < 10 ? minutes : Math.round(minutes))}</span>
             )}
           </span>

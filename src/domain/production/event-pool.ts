@@ -1,6 +1,6 @@
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { FaultTarget } from '../core/faults.ts';
-import { rows } from '../core/tables.ts';
+import { type Row, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { faultTargetSets } from '../run/faults/target-sets.ts';
 import type { ProposalId } from '../run/incident/proposal.ts';
@@ -10,6 +10,10 @@ type ListTargets = (world: World) => readonly FaultTarget[];
 
 export const listEvsGroups = (world: World) =>
   rows(world, 'evs').flatMap(({ group }) => world.entities.group[group] ?? []);
+
+/** Whether someone has asked for a resource of the group to be online, even if it has not begun to start. */
+export const isWantedOnline = (world: World, group: Row<'group'>): boolean =>
+  listGroupResources(world, group).some(({ wantOnline }) => wantOnline);
 
 const activeNodes: ListTargets = (world) =>
   listEvsGroups(world).map(({ owner }) => ({ kind: 'node', node: world.entities.node[owner]?.name ?? '' }));

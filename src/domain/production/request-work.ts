@@ -2,7 +2,6 @@ import { z } from 'zod/mini';
 import { minutes, type QueuedEvent } from '#kernel';
 import { offlineGroup } from '../cluster/commands/offline-group.ts';
 import { onlineGroup } from '../cluster/commands/online-group.ts';
-import { listGroupResources } from '../cluster/resources/resources.ts';
 import { assertDefined, rejectIf, runChecks } from '../core/checks.ts';
 import type { CommandSpec } from '../core/command-spec.ts';
 import { findEvsByName, rows } from '../core/tables.ts';
@@ -12,7 +11,7 @@ import { mountStore } from '../exchange/commands/mount-store.ts';
 import { faultSpecs } from '../run/faults/fault-specs.ts';
 import { isAnyNodeInTransition } from '../run/node-transitions.ts';
 import { restartNodes } from './changes.ts';
-import { listEvsGroups, proposalSpecs } from './event-pool.ts';
+import { isWantedOnline, listEvsGroups, proposalSpecs } from './event-pool.ts';
 import { type IncidentStatus, listYearIncidents } from './incident-status.ts';
 import { beginIncident, listPossibleFaults } from './incidents.ts';
 import {
@@ -123,9 +122,7 @@ function settleTest(tx: Tx, proposal: RequestedProposal): void {
   const { world } = tx;
   const { id, request } = proposal;
   const isInterrupted = listEvsGroups(world).some(
-    (group) =>
-      request.groups?.includes(group.name) &&
-      listGroupResources(world, group).some(({ wantOnline }) => wantOnline),
+    (group) => request.groups?.includes(group.name) && isWantedOnline(world, group),
   );
   if (!isInterrupted) return;
   tx.cancel('year', `work:${id}`);

@@ -9,6 +9,7 @@ import {
   type World,
 } from '#domain';
 import {
+  isRequestWorkRunning,
   listNeglectedServices,
   listRedundancyWeaknesses,
   listScoredServices,
@@ -51,6 +52,8 @@ export type Symptom =
   | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
   /** A year's announced change, a colleague's proposal or the report of a cause is open. */
   | { readonly kind: 'change' | 'proposal' | 'report' }
+  /** The colleague has the virtual servers offline, or offers to roll back a change that has failed. */
+  | { readonly kind: 'colleagueWork' | 'rollback' }
   | { readonly kind: 'battery'; readonly name: string };
 
 export interface Clues {
@@ -143,6 +146,9 @@ function listYearTasks(world: World): readonly Symptom[] {
   return findOpenChange(world) === undefined ? [] : [{ kind: 'change' }];
 }
 
+const listRollbackOffers = ({ year }: World): readonly Symptom[] =>
+  year?.proposals.some(({ request }) => request?.progress === 'failed') ? [{ kind: 'rollback' }] : [];
+
 /** In a year, the pager reports a UPS that has lost its input, and that is the most urgent risk. */
 const listDischargingUnits = (world: World): readonly Symptom[] =>
   rows(world, 'device').flatMap(({ name, battery }) =>
@@ -173,7 +179,15 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
   return {
     isAuthoredTrue:
       view !== null && !view.isUndone && !isPartlyDone && !isOverdue && !isTestOver(world, view),
-    symptoms: [...outage, ...listDischargingUnits(world), ...open.slice(0, 1), ...listYearTasks(world)],
+    symptoms: isRequestWorkRunning(world)
+      ? [{ kind: 'colleagueWork' }]
+      : [
+          ...listRollbackOffers(world),
+          ...outage,
+          ...listDischargingUnits(world),
+          ...open.slice(0, 1),
+          ...listYearTasks(world),
+        ],
     command: null,
   };
 }

@@ -5,6 +5,7 @@ import {
   assessRequest,
   type Command,
   findMaintenanceWindow,
+  findOpenChange,
   getBestAnswer,
   getYear,
   getYearScores,
@@ -24,6 +25,7 @@ import { listYearFindings, listYearStory, playYear, type Session, scriptedOperat
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listStoryLines } from '../../../src/app/year/story-text.ts';
 import { getYearProgress } from '../../../src/classroom/year-progress.ts';
+import { getClues } from '../../../src/session/help/clues.ts';
 import { startPacedRun } from '../../support/paced-run.ts';
 import { startAtRequest, startEarlierYear, startYear } from '../../support/years.ts';
 
@@ -153,6 +155,23 @@ describe('Tom’s work', () => {
     act(session, { type: 'onlineGroup', group: 'EVS1' }, 10 * DAY_MS);
     expect(listRequests(session)).toMatchObject([{ request: { progress: 'aborted' } }, { state: 'expired' }]);
     expect(listFaults(session)).toEqual(['staticWins']);
+  });
+
+  it('is explained by Help, which then points to the rollback', () => {
+    const session = startAtRequest('dynamicWins', 'unsafe');
+    const listSymptoms = () => getClues(session, null, null)?.symptoms.map(({ kind }) => kind);
+    answer(session, 'now', minutes(1));
+    expect(listSymptoms()).toEqual(['colleagueWork']);
+    wait(session, minutes(20));
+    expect(listSymptoms()?.slice(0, 2)).toEqual(['rollback', 'outage']);
+  });
+
+  it('does not start or cancel the vendor’s firmware update', () => {
+    const quarters = [{ changes: ['firmware'], events: [{ kind: 'proposal' }] }] as const;
+    const session = startAtRequest('dynamicWins', 'routine', { quarters });
+    expect(findOpenChange(worldOf(session))?.kind).toBe('firmware');
+    answer(session, 'now', hours(1));
+    expect(worldOf(session).events.filter(({ type }) => type.startsWith('year.firmware'))).toEqual([]);
   });
 
   it('waits for the end of an outage', () => {

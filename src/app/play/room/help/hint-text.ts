@@ -42,6 +42,7 @@ function describeEvidence(world: World, symptom: Symptom): string {
   if (symptom.kind === 'battery') return t('hints:look.battery', symptom);
   if (symptom.kind === 'change' || symptom.kind === 'proposal' || symptom.kind === 'report')
     return t(`hints:look.${symptom.kind}`);
+  if (symptom.kind === 'colleagueWork' || symptom.kind === 'rollback') return t(`hints:look.${symptom.kind}`);
   if (symptom.kind !== 'risk') return t('hints:look.changes');
   const { risk } = symptom;
   if (risk.kind === 'node') return t(`hints:look.node.${generation}`, risk);
