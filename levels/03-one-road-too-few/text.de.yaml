@@ -75,7 +75,3 @@ lessons:
     Wenn Sie das öffentliche Netzwerk auch für die interne Kommunikation aktivieren, erhalten Sie ohne
     Mehrkosten einen zweiten Pfad für Taktsignale. Reservieren Sie das private Netzwerk für die interne
     Kommunikation und weisen Sie ihm die höchste Priorität zu.
-  - >-
-    Die Netzwerkpriorität des Clusters und die Bindungsreihenfolge in Windows sind getrennte Einstellungen.
-    Setzen Sie in der Prioritätsliste das private Netzwerk an die erste Stelle. In der Bindungsreihenfolge
-    muss dagegen der öffentliche Adapter ganz oben stehen.

@@ -58,6 +58,3 @@ lessons:
   - >-
     Enabling all communications on the public network provides a second heartbeat path at no extra cost.
     Reserve the private network for internal communication, and give it the highest priority.
-  - >-
-    Cluster network priority and Windows adapter binding order are separate settings. Put the private network
-    first in the priority list, and put the public adapter first in the binding order.

@@ -13,7 +13,8 @@ briefing:
     Directory eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
   - >-
     Hinweise: Die Hardware ist alt und könnte ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne
-    Exchange als Failoverziel gewählt werden.
+    Exchange als Failoverziel gewählt werden. „Überwachung und Status“ meldet EVS2 und EVS3 als kritisch, weil
+    dort auf jedem Server ein MTA erwartet wird. Nur EVS1 hat einen, Sie können die Meldung also ignorieren.
   - >-
     Tools: Sie benötigen den Exchange-System-Manager, die Clusterverwaltung und Exchange-Setup.
 plan:
@@ -91,7 +92,8 @@ lessons:
     bleibt das Serverobjekt in Active Directory zurück.
   - >-
     Löschen Sie auch die Gruppe eines entfernten virtuellen Servers. Sie behält offline ihre
-    Antiaffinitätsklasse, sodass der Cluster ihren Knoten beim Failover eines anderen virtuellen Servers meidet.
+    Antiaffinitätsklasse, sodass der Cluster ihren Knoten beim Failover eines anderen virtuellen Servers
+    meidet.
   - Den virtuellen Server mit dem Message Transfer Agent (MTA) müssen Sie zuletzt entfernen.
   - >-
     Deinstallieren Sie Exchange mit dem Setupprogramm. Auf dem letzten Knoten entfernt Setup auch die

@@ -13,7 +13,8 @@ briefing:
     messages to EVS3.
   - >-
     Advice: The hardware is aging and could fail. Until you evict NODE3, the cluster can select it as a
-    failover target even if Exchange is no longer installed there.
+    failover target even if Exchange is no longer installed there. “Monitoring and Status” reports EVS2 and
+    EVS3 as critical, because it expects an MTA on every server. Only EVS1 has one, so you can ignore that.
   - >-
     Tools: You need Exchange System Manager, Cluster Administrator, and Exchange Setup.
 plan:
@@ -78,8 +79,8 @@ lessons:
     and select “Remove Exchange Virtual Server”. If you delete the resource instead, the server object remains
     in Active Directory.
   - >-
-    Delete the group of a virtual server that you have removed. An offline group keeps its anti-affinity class,
-    so the cluster avoids its node when another virtual server fails over.
+    Delete the group of a virtual server that you have removed. An offline group keeps its anti-affinity
+    class, so the cluster avoids its node when another virtual server fails over.
   - >-
     Before you remove the virtual server that hosts the message transfer agent (MTA), remove all other virtual
     servers in the cluster.

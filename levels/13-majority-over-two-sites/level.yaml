@@ -135,13 +135,13 @@ faults:
     kind: disk
     target: { kind: disk, letter: Q }
     delay: [60m, 80m]
-  # Construction work cuts the only network link between the buildings (W-26).
+  # Construction workers unplug the only network link between the buildings (W-26).
   - id: line-cut
     kind: cable
     target: { kind: port, port: LAN-SW1/16 }
     when: { kind: faultSurvived, fault: quorum-disk }
     delay: [60m, 80m]
-  # A fire in the main building destroys NODE1 and then NODE2 (Q-32, Q-38).
+  # NODE1 and then NODE2 fail permanently (Q-32, Q-38).
   - id: first-of-main
     kind: switch
     target: { kind: device, device: NODE1 }

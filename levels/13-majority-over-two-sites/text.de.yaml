@@ -1,7 +1,7 @@
 title: Hauptknotensatz für zwei Standorte
 summary: >-
   Stellen Sie einen Cluster mit zwei Standorten auf einen Hauptknotensatz um. Nehmen Sie ihn nach dem Ausfall
-  des Hauptstandorts wieder in Betrieb.
+  beider Knoten am Hauptstandort wieder in Betrieb.
 briefing:
   - >-
     Situation: Es ist Mittwoch, 8:00 Uhr. NODE1 und NODE2 stehen im Hauptgebäude, NODE3 und das Speichersystem
@@ -12,9 +12,9 @@ briefing:
     Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Die Postfächer
     müssen den ganzen Tag über verfügbar bleiben.
   - >-
-    Hinweise: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später wird bei
-    Bauarbeiten die Leitung zwischen den Gebäuden unterbrochen. Am frühen Nachmittag fallen beide Knoten im
-    Hauptgebäude nacheinander dauerhaft aus.
+    Hinweise: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später ziehen
+    Handwerker die Leitung zwischen den Gebäuden ab, und Sie müssen sie wieder anschließen. Am frühen
+    Nachmittag fallen beide Knoten im Hauptgebäude nacheinander dauerhaft aus.
   - >-
     Tools: Sie benötigen die Clusterverwaltung und die Eingabeaufforderung.
 plan:
@@ -77,7 +77,7 @@ objectives:
           Belassen Sie EVS1 auf dem aktuellen Knoten. Das Verschieben der Gruppe würde zusätzliche Ausfallzeit
           verursachen.
   site:
-    title: Betrieb nach Ausfall des Hauptgebäudes wiederherstellen
+    title: Betrieb nach dem Ausfall zweier Knoten wiederherstellen
     hints:
       - >-
         Nach dem ersten Ausfall laufen noch zwei von drei Knoten. Bleibt das Quorum erhalten, wenn ein
@@ -97,12 +97,13 @@ lessons:
     Single Point of Failure. Ein Hauptknotensatz benötigt keinen Quorumdatenträger. Allerdings muss mehr als
     die Hälfte der Knoten in Betrieb sein.
   - >-
-    Ein Hauptknotensatz mit drei oder vier Knoten toleriert den Ausfall eines Knotens. Mit fünf Knoten
-    übersteht der Cluster zwei Knotenausfälle. Mit nur zwei Knoten verliert er schon beim ersten Ausfall das
-    Quorum. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein Standort allein die Mehrheit.
+    Mit `/forcequorum` kann auch eine Minderheit den Cluster betreiben. Erzwingen Sie das Quorum nur, wenn die
+    anderen Knoten nachweislich außer Betrieb sind und bleiben. Ein nicht erreichbarer Knoten ist
+    möglicherweise noch in Betrieb.
   - >-
     In einer Partition ohne Mehrheit wird der Clusterdienst auch auf intakten Knoten beendet. So wird
     verhindert, dass zwei Partitionen auf denselben Datenträger schreiben (Split-Brain).
   - >-
-    Erzwingen Sie das Quorum nur, wenn die anderen Knoten nachweislich außer Betrieb sind und bleiben. Ein
-    nicht erreichbarer Knoten ist möglicherweise noch in Betrieb.
+    Ein Hauptknotensatz mit drei oder vier Knoten toleriert den Ausfall eines Knotens. Mit fünf Knoten
+    übersteht der Cluster zwei Knotenausfälle. Mit nur zwei Knoten verliert er schon beim ersten Ausfall das
+    Quorum. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein Standort allein die Mehrheit.

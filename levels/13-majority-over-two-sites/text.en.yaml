@@ -1,7 +1,7 @@
 title: Majority node set across two sites
 summary: >-
   Replace the quorum disk of a two-site cluster with a majority node set, and then recover from the loss of
-  the main site.
+  both nodes at the main site.
 briefing:
   - >-
     Situation: It is 8:00 AM on Wednesday. NODE1 and NODE2 are in the main building. NODE3 and the storage
@@ -12,9 +12,9 @@ briefing:
     Task: Switch to a quorum model that does not depend on a shared disk. Keep the mailboxes available
     throughout the day.
   - >-
-    Advice: Change the quorum model before the quorum disk fails. Later, construction work will cut the link
-    between the buildings. In the early afternoon, both nodes in the main building will fail permanently, one
-    after the other.
+    Advice: Change the quorum model before the quorum disk fails. Later, construction workers will unplug the
+    link between the buildings, and you will have to reconnect it. In the early afternoon, both nodes in the
+    main building will fail permanently, one after the other.
   - >-
     Tools: You need Cluster Administrator and a command prompt.
 plan:
@@ -71,7 +71,7 @@ objectives:
         - Wait for NODE3 to rejoin the cluster.
         - Leave EVS1 on its current node. Moving the group would cause more downtime.
   site:
-    title: Recover from the loss of the main building
+    title: Recover from the loss of two nodes
     hints:
       - >-
         After the first node fails, two of the three nodes remain. Can the cluster maintain quorum if another
@@ -89,12 +89,12 @@ lessons:
     A cluster with a quorum disk can run on one remaining node, but the disk is a single point of failure. A
     majority node set needs no quorum disk but requires more than half of the nodes to be running.
   - >-
-    A majority node set with three or four nodes tolerates one node failure. A five-node set tolerates two
-    node failures. A two-node set stops if either node fails. If the nodes are split evenly between two sites,
-    neither site has a majority on its own.
+    With `/forcequorum`, a minority can run the cluster. First confirm that the other nodes are down and will
+    stay down, because a node that is unreachable might still be running.
   - >-
     In a minority partition, the Cluster service stops even on healthy nodes. This behavior prevents a
     split-brain condition, in which two partitions write to the same disk.
   - >-
-    Before you force quorum, confirm that the other nodes are down and will stay down. A node that is
-    unreachable might still be running.
+    A majority node set with three or four nodes tolerates one node failure. A five-node set tolerates two
+    node failures. A two-node set stops if either node fails. If the nodes are split evenly between two sites,
+    neither site has a majority on its own.

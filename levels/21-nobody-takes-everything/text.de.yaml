@@ -14,8 +14,9 @@ briefing:
     betreffen, der EVS1 übernimmt.
   - >-
     Hinweise: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen.
-    Sorgen Sie dafür, dass nach einem zweiten Ausfall pro Knoten höchstens drei Gruppen laufen. In diesem
-    Cluster kann jeder Knoten nur einen virtuellen Exchange-Server ausführen.
+    Sorgen Sie dafür, dass nach einem zweiten Ausfall pro Knoten höchstens drei Gruppen laufen. Cluster Group
+    und Disk Group 3 führen keine Anwendung aus und zählen nicht mit. In diesem Cluster kann jeder Knoten nur
+    einen virtuellen Exchange-Server ausführen.
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
@@ -52,7 +53,7 @@ objectives:
       - Prüfen Sie, wohin jede Gruppe wechselt, wenn danach der neue Besitzer von EVS1 ausfällt.
       - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   three-ways:
-    title: Alle sechs Gruppen betreiben (höchstens zwei pro Knoten)
+    title: Die sechs Anwendungsgruppen betreiben (höchstens zwei pro Knoten)
     hints:
       - >-
         Der zweite Knoten in der Liste der bevorzugten Besitzer ist das erste Failoverziel. Jede Gruppe auf
@@ -76,7 +77,7 @@ objectives:
           NODE2 an.
         - Lassen Sie die Gruppe online, während Sie die Liste ändern.
   evenly:
-    title: Alle sechs Gruppen betreiben (höchstens drei pro Knoten)
+    title: Die sechs Anwendungsgruppen betreiben (höchstens drei pro Knoten)
     hints:
       - >-
         Auf dem zweiten ausgefallenen Knoten lief neben EVS1 eine weitere Gruppe. Welcher Knoten hat diese

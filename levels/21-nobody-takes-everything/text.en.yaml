@@ -13,8 +13,8 @@ briefing:
     failure as well, because the node that takes over EVS1 might be the next to fail.
   - >-
     Advice: If NODE1 fails, the cluster must run without it for the rest of the day. Make sure that each
-    remaining node hosts at most three groups after a second failure. In this cluster, each node can run only
-    one Exchange Virtual Server.
+    remaining node hosts at most three groups after a second failure. The Cluster Group and Disk Group 3 run
+    no application and do not count. In this cluster, each node can run only one Exchange Virtual Server.
   - >-
     Tools: You need Cluster Administrator.
 plan:
@@ -46,7 +46,7 @@ objectives:
       - Check where each group would go if the node that takes over EVS1 failed next.
       - Select “Skip to the next alert” in the top bar.
   three-ways:
-    title: Run all six groups with at most two per node
+    title: Run the six application groups with at most two per node
     hints:
       - >-
         The second node in a preferred owners list is the first failover target. Each group on NODE1 needs a
@@ -69,7 +69,7 @@ objectives:
           If EVS1 is on NODE3, order its preferred owners so that NODE3 is followed by NODE4 and then NODE2.
         - Leave the group online while you change the list.
   evenly:
-    title: Run all six groups with at most three per node
+    title: Run the six application groups with at most three per node
     hints:
       - >-
         The second node that failed was hosting EVS1 and one other group. Which node took over that group?

@@ -5,13 +5,13 @@ briefing:
     Situation: Im Speichersystem ARRAY1 ist in der Nacht eine Festplatte ausgefallen. Dort sind die Postfächer
     von 120 Benutzern gespeichert, doch niemand hat etwas bemerkt.
   - >-
-    Konzept: Ein RAID-Verbund verteilt einen gemeinsamen Datenträger auf mehrere Festplatten. RAID 5 übersteht
-    den Ausfall einer Festplatte, der Verbund gilt dann als beeinträchtigt. Fehlt eine zweite, fällt der
-    Datenträger aus. Sobald Sie Ersatz einsetzen, berechnet das Speichersystem die fehlenden Daten aus den
-    übrigen Festplatten. Dieser Vorgang heißt Rebuild.
+    Konzept: Ein RAID-Verbund verteilt einen gemeinsamen Datenträger, im Speichersystem LUN genannt, auf
+    mehrere Festplatten. RAID 5 übersteht den Ausfall einer Festplatte, der Verbund gilt dann als
+    beeinträchtigt. Fehlt eine zweite, fällt der Datenträger aus. Sobald Sie Ersatz einsetzen, berechnet das
+    Speichersystem die fehlenden Daten aus den übrigen Festplatten. Dieser Vorgang heißt Rebuild.
   - >-
-    Aufgabe: Ersetzen Sie die ausgefallene Festplatte durch eine vom Ersatzteilwagen. Speichersystem und Server
-    bleiben eingeschaltet.
+    Aufgabe: Ersetzen Sie die ausgefallene Festplatte durch eine vom Ersatzteilwagen. Speichersystem und
+    Server bleiben eingeschaltet.
 plan:
   - { label: Schächte 1 und 2, value: "LUN 1 (Quorum), RAID 1, Festplatten mit 36 GB" }
   - { label: Schächte 3 bis 6, value: "LUN 2 (Postfächer), RAID 5, Festplatten mit 72 GB" }
@@ -45,9 +45,9 @@ objectives:
     hints:
       - Der Rebuild dauert etwa zweieinhalb Stunden. Bauen Sie in dieser Zeit keine weitere Festplatte aus.
       - >-
-        Falls Sie eine funktionierende Festplatte gezogen haben und der Datenträger ausgefallen ist, setzen Sie
-        sie wieder in ihren Schacht ein. Aktivieren Sie dann die LUN auf ARRAY1 wieder und schalten Sie die
-        Gruppe EVS1 in der Clusterverwaltung online.
+        Falls Sie eine funktionierende Festplatte gezogen haben und der Datenträger ausgefallen ist, setzen
+        Sie sie wieder in ihren Schacht ein. Aktivieren Sie dann die LUN auf ARRAY1 wieder und schalten Sie
+        die Gruppe EVS1 in der Clusterverwaltung online.
       - Spulen Sie vor, bis die LED in Schacht 5 nicht mehr blinkt.
 tempting:
   pulls-the-wrong-drive: >-

@@ -5,9 +5,9 @@ briefing:
     Situation: A drive in the storage array, ARRAY1, failed last night. The mailboxes of 120 users are stored
     on that array, but nobody has noticed a problem.
   - >-
-    Concept: A RAID set spreads one shared disk over several drives. A RAID 5 set survives the loss of one
-    drive, and is then called degraded. If it loses a second drive, the disk stops. When you insert a
-    replacement, the array rebuilds the missing data from the other drives.
+    Concept: A RAID set spreads one shared disk, which the array calls a LUN, over several drives. A RAID 5
+    set survives the loss of one drive, and is then called degraded. If it loses a second drive, the disk
+    stops. When you insert a replacement, the array rebuilds the missing data from the other drives.
   - "Task: Replace the failed drive with one from the spares cart. Leave the array and the servers running."
 plan:
   - { label: Bays 1 and 2, value: "LUN 1 (quorum), RAID 1, 36 GB drives" }

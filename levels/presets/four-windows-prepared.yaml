@@ -95,11 +95,11 @@ steps:
   - { do: { type: initialiseDisk, node: NODE1, disk: 1 } }
   - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 1, fileSystem: NTFS, label: Quorum, letter: Q } }
   - { do: { type: initialiseDisk, node: NODE1, disk: 2 } }
-  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 2, fileSystem: NTFS, label: EVS1, letter: S } }
+  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 2, fileSystem: NTFS, label: Data1, letter: S } }
   - { do: { type: initialiseDisk, node: NODE1, disk: 3 } }
-  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 3, fileSystem: NTFS, label: EVS2, letter: T } }
+  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 3, fileSystem: NTFS, label: Data2, letter: T } }
   - { do: { type: initialiseDisk, node: NODE1, disk: 4 } }
-  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 4, fileSystem: NTFS, label: EVS3, letter: U } }
+  - { patience: 20m, do: { type: formatVolume, node: NODE1, disk: 4, fileSystem: NTFS, label: Data3, letter: U } }
   - patience: 20m
     do:
       type: createUser
