@@ -1,6 +1,9 @@
 import type { CauseKind, DomainEvent, IncidentCause, UnsafeAct, WeaknessId, World } from '#domain';
 import { listUnsafeActs } from '#domain';
 import { eventsSinceRunStart, findFaultSpec } from '#domain/selectors';
+import { findTopicOfLevel } from '../platform/progress/find-topic.ts';
+import { LABS_BY_PAGE } from '../platform/progress/topic-labs.ts';
+import { TOPICS } from '../platform/progress/topics.ts';
 import { isPageAbout } from './page-generation.ts';
 import { handbookPages, type PageId } from './pages.ts';
 
@@ -224,21 +227,40 @@ const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
   'nlb.converging': 'convergence',
 };
 
+/** Lists the pages about the subject of a built-in lab. */
+function listLabPages(levelId: string): readonly PageId[] {
+  const topic = TOPICS[findTopicOfLevel(levelId) ?? ''];
+  const ids = handbookPages.map(({ id }) => id);
+  return [
+    ...ids.filter((id) => LABS_BY_PAGE[id]?.includes(levelId)),
+    ...ids.filter((id) => topic?.page?.includes(id)),
+  ];
+}
+
 /**
- * Returns the pages for unsafe acts and a case's causes, then for the run's weaknesses, faults and other events, and finally
- * a general page. The causes stay hidden while the run is in progress.
+ * Returns the pages for unsafe acts and a case's causes or a lab's subject, then for the run's weaknesses, faults and
+ * other events, and finally a general page. The causes stay hidden while the run is in progress. A lab's faults only
+ * test its subject, so they have no pages.
  */
-export function recommendPagesForRun(world: World, weaknesses: readonly WeaknessId[]): readonly PageId[] {
+export function recommendPagesForRun(
+  world: World,
+  weaknesses: readonly WeaknessId[],
+  levelId = '',
+): readonly PageId[] {
   const events = eventsSinceRunStart(world.events);
   const { incident, outcome } = world.goal;
   const causes = outcome === 'running' ? [] : (incident?.causes ?? []);
+  const labPages = incident === undefined ? listLabPages(levelId) : [];
   return [
     ...new Set<PageId>([
       ...listUnsafeActs(world).map(({ rule }) => pageByUnsafeRule[rule] ?? 'unsafe-actions'),
       ...causes.flatMap((cause) => (cause.occurredAt === null ? [] : getPageForCause(cause))),
+      ...labPages,
       ...weaknesses.map((weakness) => pageByWeakness[weakness]),
       ...events.flatMap((event) =>
-        event.type === 'fault.struck' ? (findPageForFault(event.data.faultKind) ?? []) : [],
+        event.type === 'fault.struck' && labPages.length === 0
+          ? (findPageForFault(event.data.faultKind) ?? [])
+          : [],
       ),
       ...events.flatMap(({ type }) => pageByEvent[type] ?? []),
       'best-practice',

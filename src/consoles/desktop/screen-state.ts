@@ -12,6 +12,7 @@ export type StatusScreenState =
   | 'noSuchComputer'
   | 'off'
   | 'noPower'
+  | 'broken'
   | 'starting'
   | 'shuttingDown'
   | 'hung'
@@ -30,7 +31,8 @@ export function getScreenState(world: World, name: string): StatusScreenState | 
   // ASR or text-mode Setup is writing to a replacement system disk.
   if (state === 'setup' && node.systemDisk !== undefined) return 'recovery';
   if (state !== 'off') return state;
-  return deviceOperatingStatus(world, node.device) === 'noPower' ? 'noPower' : 'off';
+  const status = deviceOperatingStatus(world, node.device);
+  return status === 'noPower' || status === 'broken' ? status : 'off';
 }
 
 /** Whether a user is logged on to the computer. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listEventsInReferenceEntry } from '#content';
 import { getExchangeBuild } from '#domain/selectors';
 import { ms } from '#kernel';
-import { createSession, sessionToScriptTarget } from '#session';
+import { createSession, runScript, sessionToScriptTarget } from '#session';
 import {
   buildHandbookDemo,
   handbookDemos,
@@ -157,6 +157,18 @@ describe('links to the handbook', () => {
     session.advanceTo(ms(level.horizonMs));
     expect(session.frame().world.goal.outcome).toBe('lost');
     expect(recommend()[0]).toBe('database-repair');
+  });
+
+  it.each([
+    ['13-majority-over-two-sites', 'majority'],
+    ['19-four-ways-in', 'evs-settings'],
+    ['21-nobody-takes-everything', 'modes'],
+  ])('cover the subject of %s, and not the faults that test it', (id, page) => {
+    const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+    runScript(session, session.level.reference, session.level.setup.deadlineMs);
+    const pages = recommendPagesForRun(session.frame().world, [], id);
+    expect(pages.slice(0, 3)).toContain(page);
+    expect(pages).not.toContain('hardware');
   });
 
   it("cover a run's weaknesses, faults and their effects, but not its setup steps", () => {

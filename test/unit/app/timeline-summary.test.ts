@@ -140,3 +140,13 @@ describe('faults that an instructor injected', () => {
     expect(listUnresolvedProblems(run, [])).not.toContain('crash');
   });
 });
+
+it("does not list a completed lab's own failures as unresolved", () => {
+  const session = createSession({ level: getBuiltInLevel('20-glass-doors'), seed: 7 });
+  runScript(session, session.level.reference, session.level.setup.deadlineMs);
+  const run = { world: session.frame().world, report: session.report(), formatEvent: () => 'fault' };
+  expect(listUnresolvedProblems(run, [])).toEqual([]);
+  expect(listUnresolvedProblems({ ...run, report: { ...run.report, outcome: 'lost' } }, [])).toContain(
+    'fault',
+  );
+});

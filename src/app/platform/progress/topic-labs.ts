@@ -34,7 +34,7 @@ export const LABS_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
   'requirements-networks': ['52-prepare-the-nodes'],
   arbitration: ['03-one-road-too-few'],
   'network-partitioned': ['33-all-lamps-green'],
-  quorum: ['13-majority-over-two-sites'],
+  quorum: ['13-majority-over-two-sites', '25-the-one-that-stays'],
   'single-quorum': ['23-the-smallest-disk'],
   majority: ['13-majority-over-two-sites'],
   rescue: ['29-after-the-alarm'],

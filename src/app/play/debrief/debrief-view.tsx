@@ -177,7 +177,7 @@ function LabDebrief(props: DebriefViewProps) {
         <div className="debrief-sections">
           <DebriefSection {...section('lessons')}>
             <LessonCards {...review} />
-            <LazyReadingList world={world} search={replays.search} />
+            <LazyReadingList world={world} levelId={session.level.id} search={replays.search} />
           </DebriefSection>
           <DebriefSection {...section('actions')}>
             <ActionCards {...review} run={run} canFork={canFork === true} />

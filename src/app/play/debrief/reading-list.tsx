@@ -11,8 +11,10 @@ import '../../handbook/handbook.css';
 /** A debrief card with links to the handbook pages that are relevant to the run. */
 export function ReadingList({
   world,
+  levelId,
   search,
 }: {
+  readonly levelId: string;
   readonly world: World;
   readonly search: CounterfactualSearchState;
 }) {
@@ -24,8 +26,9 @@ export function ReadingList({
     return recommendPagesForRun(
       world,
       costly.map(({ weakness }) => weakness),
+      levelId,
     );
-  }, [world, search]);
+  }, [world, levelId, search]);
   return (
     <>
       <SectionCard className="debrief-card" title={t('readUp')}>

@@ -44,11 +44,13 @@ export function listUnresolvedProblems(
   if (report.outcome === 'running') return [];
   const isUnfinished = report.outcome === 'lost' || (report.assessment?.undoneObjectives.length ?? 0) > 0;
   const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
+  // A lab injects its failures to test the trainee's work. Once it is completed, they are not left undone.
+  const faults = isUnfinished || findings.length > 0 ? listUnrepairedFaultEvents(world, listed) : [];
   const problems = [
     ...findings
       .filter(({ isUnfixed }) => isUnfixed)
       .map((finding) => t('debrief:broken.cause', { name: formatCauseName(finding) })),
-    ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
+    ...faults.map(formatEvent),
     ...describeOpenInjectedFaults({ world, formatEvent }),
     ...listLatentDefects(world).map(({ defect, subject }) =>
       t(`debrief:broken.defect.${defect}`, { subject }),

@@ -1,5 +1,12 @@
 import type { World } from '#domain';
-import { findCableAtPort, findPart, getPartLed, getPartState } from '#domain/selectors';
+import {
+  findCableAtPort,
+  findPart,
+  getBayOfPart,
+  getPartLed,
+  getPartState,
+  isDriveTooSmall,
+} from '#domain/selectors';
 import { formatDuration, t } from '#i18n';
 import type { Session, SubmitResult } from '#session';
 import { whenApplied } from '../../game/when-applied.ts';
@@ -36,7 +43,10 @@ export function installPart(session: Session, part: string, spare: SpareChoice =
     if (!result.ok || slot === undefined) return;
     const duration = formatDuration((result.simSeconds ?? 0) * 1000);
     const values = { part: formatPartName(part), duration };
-    if (getPartLed(world, slot) === 'amber') showNotice('warning', t('room:repair.done.amber', values));
+    const bay = slot.kind === 'drive' ? getBayOfPart(world, slot) : undefined;
+    if (bay !== undefined && isDriveTooSmall(bay))
+      showNotice('warning', t('room:repair.done.tooSmall', { ...values, size: bay.sizeGb }));
+    else if (getPartLed(world, slot) === 'amber') showNotice('warning', t('room:repair.done.amber', values));
     else if (result.warnings.length === 0)
       showNotice('routine', t(`room:repair.done.${getInstalledKey(world, part)}`, values));
   });

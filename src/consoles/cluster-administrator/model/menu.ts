@@ -139,10 +139,16 @@ export function buildFileMenu(
   const objectItems = buildContextMenu(world, object, query).filter(
     (item) => item.kind === 'line' || !isFixedFileItem(item.id),
   );
-  const group = object.kind === 'group' ? (world.entities.group[object.id]?.name ?? '') : '';
+  const group = findSelectedGroup(world, object)?.name ?? '';
   const others = objectItems.filter((item, at) => item.kind !== 'line' || isUsefulSeparator(objectItems, at));
   const creationItems = [newMenu(['group', 'resource', 'node'], group), configureApplication(group)];
   return others.length === 0 ? creationItems : [...creationItems, separator, ...others];
+}
+
+/** Returns the selected group, or the group of the selected resource. */
+function findSelectedGroup({ entities }: World, object: ClusterObject): Group | undefined {
+  if (object.kind === 'resource') return entities.group[entities.resource[object.id]?.group ?? 'grp:'];
+  return object.kind === 'group' ? entities.group[object.id] : undefined;
 }
 
 const isFixedFileItem = (id: string): boolean =>

@@ -23,6 +23,8 @@ describe('server screen', () => {
     expect(state()).toBe('running');
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
     expect(state()).toBe('shuttingDown');
+    run.do({ type: 'injectFault', fault: 'switch', target: { kind: 'device', device: 'NODE1' } });
+    expect(state()).toBe('broken');
     expect(getScreenState(run.world, 'NODE9')).toBe('noSuchComputer');
   });
 });

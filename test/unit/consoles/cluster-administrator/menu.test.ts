@@ -104,6 +104,18 @@ describe('File menu', () => {
       expect(lines).not.toMatch(/--|-$/);
     }
   });
+
+  it('proposes the group of the selected resource for a new resource', () => {
+    const { world } = createBareClusterRun();
+    const [id = expect.fail()] = Object.values(world.entities.resource).flatMap((one) =>
+      one.group === getGroupByName(world, 'Disk Group 1').id ? one.id : [],
+    );
+    expect(buildFileMenu(world, { kind: 'resource', id }, createCommandQuery(world))[0]).toMatchObject({
+      items: expect.arrayContaining([
+        expect.objectContaining({ action: { kind: 'newResource', group: 'Disk Group 1' } }),
+      ]),
+    });
+  });
 });
 
 describe('confirmation prompt', () => {
