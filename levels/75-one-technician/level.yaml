@@ -164,7 +164,9 @@ causes:
     fault: threshold
     fixed: [{ kind: noWeakness, weakness: failoverOff, subject: EVS1 }]
     required: true
-    clues: [{ kind: resource, name: EVS1 IP Address, state: Failed }]
+    clues:
+      - { kind: resource, name: EVS1 IP Address, state: Failed }
+      - { kind: command, computer: NODE2, line: cluster group EVS1 /prop, lacks: "10 (0xa)" }
   - id: dns
     role: root
     kind: dnsServer
@@ -174,7 +176,7 @@ causes:
     required: true
     clues: [{ kind: command, computer: NODE2, line: nslookup EVS1, lacks: 10.1.0.31 }]
   - id: hidden-dns
-    role: contributing
+    role: root
     kind: dnsServer
     components: [dns-service, DC1]
     fault: hidden-dns

@@ -5,8 +5,8 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Dienstag, 11:45 Uhr, und Sie haben bis 12:00 Uhr Rufbereitschaft. Bis dahin muss der
-    Vertrieb ein Angebot abschicken. Der Cluster mit zwei Knoten läuft fehlerfrei. Ein Techniker ist im Haus
-    und braucht für jede Reparatur fünf Minuten.
+    Vertrieb ein Angebot abschicken. Am Vormittag hat Ihr Kollege Tom den Cluster mit seinen zwei Knoten
+    betreut. Ein Techniker ist im Haus und braucht für jede Reparatur fünf Minuten.
   - >-
     Aufgabe: Halten Sie die Ausfallzeit kurz, und beheben Sie die Störungen. Um 12:00 Uhr müssen alle
     Postfächer verfügbar sein. Ihre Chefin wird Fragen stellen und sich Ihre Antworten merken.

@@ -4,8 +4,9 @@ summary: >-
   repair the technician gets first.
 briefing:
   - >-
-    Situation: It is 11:45 AM on Tuesday, and you are on call until noon. Sales must send a bid by then. The
-    two-node cluster is healthy. One technician is in the building, and needs five minutes for each repair.
+    Situation: It is 11:45 AM on Tuesday, and you are on call until noon. Sales must send a bid by then. Your
+    colleague Tom has looked after the two-node cluster this morning. One technician is in the building, and
+    needs five minutes for each repair.
   - >-
     Task: Keep the downtime short, and repair what fails. All mailboxes must be available at noon. Your
     manager will have questions, and will remember your answers.

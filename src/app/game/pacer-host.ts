@@ -23,7 +23,7 @@ export function createPacerHost(
     // Every language has the same tickets.
     const options = getPagerOptions(level, 'en', isManagerMuted());
     const messages = listPagerMessages({ ...world, now: ms(Number.MAX_SAFE_INTEGER) }, translate, options);
-    const alerts = messages.filter(({ needsDecision }) => needsDecision);
+    const alerts = messages.filter(({ needsDecision, isQuestion }) => needsDecision || isQuestion);
     cache.set(world.events, { count: world.events.length, alerts });
     return alerts;
   };

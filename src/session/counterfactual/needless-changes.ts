@@ -4,6 +4,7 @@ import {
   listUnrepairedFaults,
   listUnsafeActs,
   listWeaknesses,
+  type PortId,
   type World,
 } from '#domain';
 import {
@@ -13,8 +14,9 @@ import {
   listUndoneObjectiveIds,
   listUnfixedCauses,
   lostUserMs,
+  portLinkState,
 } from '#domain/selectors';
-import { serializeCanonical } from '#kernel';
+import { ms, serializeCanonical } from '#kernel';
 import { haveSameObject } from '../help/same-action.ts';
 import { getReferenceRun } from '../scoring/reference-run.ts';
 import { getOutcome } from '../scoring/score-run.ts';
@@ -52,6 +54,12 @@ const isPrecaution = (command: Command): boolean =>
   (command.type === 'moveDataFile' && /\.(edb|stm)$/i.test(command.path)) ||
   ('copy' in command && command.copy === true);
 
+/** Unplugging a cable that has no link is the first step of testing it in another port. */
+const isLinkTest = (session: Session, { command, at }: LogEntry): boolean =>
+  command.type === 'disconnectCable' &&
+  at > 0 &&
+  portLinkState(session.worldAt(ms(at - 1)), command.port as PortId) === 'down';
+
 /** A change and its reversal are one item (F2), because the reversal alone was needed. */
 function groupByObject(entries: readonly LogEntry[]): readonly NeedlessChange[] {
   const groups: [TimedCommand, ...TimedCommand[]][] = [];
@@ -82,6 +90,7 @@ export function findNeedlessChanges(
   const effective = [...listOwnOutages(world).map(({ seq }) => seq), ...repairs];
   const candidates = listOwnActions(session)
     .filter(({ seq, command }) => !effective.includes(seq) && !isPrecaution(command))
+    .filter((entry) => !isLinkTest(session, entry))
     .filter(({ command }) => !solution.has(serializeCanonical(command)) && !reported.includes(command));
   const isSameWithout = (omitted: readonly LogEntry[]): boolean => {
     const replay = replayWithout(session, omitted, budget);

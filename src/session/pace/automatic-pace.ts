@@ -69,8 +69,10 @@ export function getAutomaticSpeed(world: World, isScriptWaiting = false): Automa
   }
   const lastMs = getTimeLimit(world) - TIME_LIMIT_MARGIN_MS;
   const short = own.filter((one) => isShortWork(world, one) && one.endsAt <= lastMs);
-  if (short.length > 0 && !isOnBattery(world))
-    return short.some(({ kind }) => kind === 'online' || kind === 'offline') ? 10 : 60;
+  // In a shift, the trainee has other things to do while the technician works.
+  const awaited = isOnShift(world) ? short.filter(({ kind }) => kind !== 'visit') : short;
+  if (awaited.length > 0 && !isOnBattery(world))
+    return awaited.some(({ kind }) => kind === 'online' || kind === 'offline') ? 10 : 60;
   if (isScriptWaiting) return world.now < lastMs && !isOnBattery(world) ? 10 : 1;
   return work.length > 0 || needsOnlyTime(world) || isOnShift(world) ? 1 : 0;
 }

@@ -18,6 +18,8 @@ export interface Alert {
   /** The time of the message, which can be later than its event. */
   readonly at: number;
   readonly event: DomainEvent;
+  /** Whether someone waits for an answer, so that a skip ends even if it expected the event. */
+  readonly isQuestion?: boolean;
 }
 
 /** What the trainee's screen shows, which determines where a step or a skip stops. */
@@ -78,8 +80,8 @@ function isExpected({ plan: { destination }, start, stops }: Skip, { type, cause
 }
 
 const listNewAlertTimes = (skip: Skip, world: World): readonly number[] =>
-  (skip.stops.listAlerts?.(world) ?? []).flatMap(({ at, event }) =>
-    at > skip.start.now && !isExpected(skip, event) ? at : [],
+  (skip.stops.listAlerts?.(world) ?? []).flatMap(({ at, event, isQuestion }) =>
+    at > skip.start.now && (isQuestion || !isExpected(skip, event)) ? at : [],
   );
 
 function needsDecision(skip: Skip, before: World, { world, events }: Frame): boolean {

@@ -5,7 +5,9 @@ import { minutes, ms } from '#kernel';
 import { listStatusOutcomes, runScript, type Session } from '#session';
 import { findOutdatedMessages } from '../../../src/app/game/pager/outdated-messages.ts';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
+import { getAutomaticSpeed } from '../../../src/session/pace/automatic-pace.ts';
 import { startVariant } from '../../support/level-variants.ts';
+import { startPacedRun } from '../../support/paced-run.ts';
 
 const SHIFT = '75-one-technician';
 const keyOnly: Translate = (key) => key;
@@ -117,4 +119,16 @@ it('no answer changes the result', () => {
   });
   expect(careless).toEqual(honest);
   expect(honest?.medal).toBe('silver');
+});
+
+it("the technician's visit plays in real time, and a skip ends at the manager's question", () => {
+  const session = startVariant(SHIFT, 'router-down');
+  goTo(session, 2.5);
+  session.submit(REPAIR_ROUTER);
+  const run = startPacedRun(session);
+  run.skip();
+  expect(listManagerMessages(session)).toMatchObject([{ at: run.world().now, isQuestion: true }]);
+  goTo(session, 8);
+  session.submit({ type: 'callTechnician', fault: 'dnsServer', target: { kind: 'cluster' } });
+  expect(getAutomaticSpeed(run.world())).toBe(1);
 });

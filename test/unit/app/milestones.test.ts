@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
-import { type PagerMessage, sortMessagesForDisplay } from '../../../src/app/game/pager/pager-messages.ts';
+import type { PagerMessage } from '../../../src/app/game/pager/pager-messages.ts';
+import { sortMessagesForDisplay } from '../../../src/app/game/pager/sort-messages.ts';
 import { findMilestone, type Milestone } from '../../../src/app/play/room/milestones/milestones.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
 
@@ -76,6 +77,28 @@ describe('pager', () => {
       'cable',
       'people',
     ]);
+  });
+
+  test('keeps a question and a ticket near the top in a shift, until they are answered', () => {
+    const ticket = {
+      ...message('ticket', false),
+      isTicket: true,
+      request: { to: 'dns', question: 'status' },
+    };
+    const question = {
+      ...message('question', false),
+      isQuestion: true,
+      request: { to: 'manager', question: 'estimate' },
+    };
+    const all = [ticket, question, ...messages.slice(1)] as PagerMessage[];
+    const sort = (...answered: string[]) => {
+      const updates = answered.map(
+        (to) => ({ to, status: 'investigating', at: ms(1), affected: 0 }) as const,
+      );
+      return sortMessagesForDisplay(all, () => true, updates).map(({ id }) => id);
+    };
+    expect(sort()).toEqual(['question', 'node', 'ticket', 'cable']);
+    expect(sort('dns', 'manager')).toEqual(['node', 'cable', 'question', 'ticket']);
   });
 
   test('does not hide a new overload behind an outage', () => {

@@ -17,6 +17,11 @@ it('recognizes the seed of a shift that repeats an incident', () => {
   expect([956_651, 982_060].map((seed) => hasRepeatedIncident(shift, seed))).toEqual([true, false]);
 });
 
+it('lets a class draw every variant of a shift whose problems overlap', () => {
+  const shift = getBuiltInLevel('75-one-technician');
+  expect([...Array(30).keys()].filter((seed) => hasRepeatedIncident(shift, seed))).toEqual([]);
+});
+
 it.each(shiftIds)('gives no trainee in a class a repeated incident in %s', (id) => {
   const lab = draft(id);
   const seeds = [...Array(100).keys()].map((seat) =>

@@ -44,6 +44,8 @@ export interface PagerMessage extends Pick<RepeatableMessage, 'repeats'> {
   readonly isUrgent?: boolean;
   /** The status update that the message asks for. Absent for automatic alerts. */
   readonly request?: StatusRequest | undefined;
+  /** Whether the manager expects an answer. */
+  readonly isQuestion?: boolean;
 }
 
 /** Selects the optional pager messages: help desk tickets, manager calls and redundancy alerts. */
@@ -79,21 +81,6 @@ export function listPagerMessages(
 }
 
 /**
- * Sorts messages newest first. The latest report of an ongoing outage is pinned to the top, unless the newest
- * message is urgent.
- */
-export function sortMessagesForDisplay(
-  messages: readonly PagerMessage[],
-  isCurrent: (message: PagerMessage) => boolean,
-): readonly PagerMessage[] {
-  const newest = messages.toReversed();
-  const outageReport = newest[0]?.isUrgent ? undefined : newest.find((one) => one.isOutage && isCurrent(one));
-  return outageReport === undefined
-    ? newest
-    : [outageReport, ...newest.filter((message) => message !== outageReport)];
-}
-
-/**
  * Creates a memoized message selector for one language. It translates each message once and returns the same
  * array until the messages change.
  */
@@ -126,6 +113,7 @@ export function createPagerMessageSelector(
       !isReminder(turn) &&
       !isRemark(turn) &&
       turn !== 'reaction';
+    const request = findRequest(alert);
     const message = card && {
       id,
       at,
@@ -134,7 +122,8 @@ export function createPagerMessageSelector(
       sender: findSender(turn, event),
       ...card,
       ...kind,
-      request: findRequest(alert),
+      request,
+      isQuestion: request !== undefined && request.question !== 'status',
     };
     cache.set(key, { event, message });
     return message;

@@ -7,6 +7,12 @@ export interface StatusRequest {
   readonly question: StatusQuestion;
 }
 
+/** Lists the status updates that answer a message. */
+export const listAnswers = (
+  updates: readonly StatusUpdate[],
+  { request, at }: { readonly request?: StatusRequest | undefined; readonly at: number },
+): readonly StatusUpdate[] => updates.filter((one) => one.to === request?.to && one.at >= at);
+
 type Status = StatusUpdate['status'];
 
 /** Whether the status answers one of the manager's questions. */

@@ -8,7 +8,8 @@ import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
 import { findOutdatedMessages } from '../../game/pager/outdated-messages.ts';
-import { type PagerMessage, sortMessagesForDisplay } from '../../game/pager/pager-messages.ts';
+import type { PagerMessage } from '../../game/pager/pager-messages.ts';
+import { sortMessagesForDisplay } from '../../game/pager/sort-messages.ts';
 import { useSettings } from '../../platform/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
@@ -45,7 +46,8 @@ export function PagerPanel(props: {
   const messages = usePagerMessages(world, game.session);
   useAnnounceMessages(messages);
   const outdated = useMemo(() => findOutdatedMessages(messages, world.events), [messages, world.events]);
-  const newest = sortMessagesForDisplay(messages, (message) => !outdated.has(message));
+  const updates = isOnCallLevel(level) ? world.goal.incident?.updates : undefined;
+  const newest = sortMessagesForDisplay(messages, (message) => !outdated.has(message), updates);
   const [{ planOpen }] = useSettings();
   const scroll = useRef<HTMLDivElement>(null);
   const share =

@@ -7,6 +7,7 @@ import type { PagerMessage } from '../../../game/pager/pager-messages.ts';
 import {
   isAnswerToManager,
   isPrematureStatus,
+  listAnswers,
   type StatusRequest,
 } from '../../../game/pager/status-updates.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
@@ -32,7 +33,7 @@ export function PagerReply(props: ReplyProps & { readonly canReply: boolean }) {
   const [isOpen, setOpen] = useState(false);
   if (goal.incident === undefined) return null;
   const { request, message } = props;
-  const answers = goal.incident.updates.filter(({ to, at }) => to === request.to && at >= message.at);
+  const answers = listAnswers(goal.incident.updates, { request, at: message.at });
   const isFinal = request.question !== 'status' && answers.length > 0;
   const sent = answers.at(isFinal ? 0 : -1);
   return (
