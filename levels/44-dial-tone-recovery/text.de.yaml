@@ -18,7 +18,7 @@ briefing:
     der Arbeiten eintreffen.
   - >-
     Hinweise: Die Zeit mit leerem Postfach zählt zu 30 % als Ausfallzeit. Der Tausch erfordert eine zweite
-    Unterbrechung. Bereiten Sie ihn vor, damit sie kurz bleibt.
+    Unterbrechung. Schließen Sie die Wiederherstellung vorher ab, sonst müssen die Benutzer darauf warten.
   - >-
     Tools: Sie benötigen die Eingabeaufforderung, den Exchange-System-Manager und das Programm „Sicherung“.
 plan:

@@ -14,8 +14,8 @@ briefing:
     database. Finally, delete the recovery storage group and run a full backup. Finish by midnight. Do not
     lose any email, including messages that arrive during the recovery.
   - >-
-    Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage, so prepare
-    for it and keep it short.
+    Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage. Finish the
+    restore before you dismount the dial-tone database, or users will wait for it.
   - >-
     Tools: You need a command prompt, Exchange System Manager, and the Backup utility.
 plan:
