@@ -73,6 +73,7 @@ past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:
     - { do: { type: setNetworkProperties, network: Public, role: client } }
+    - { do: { type: deleteGroup, group: Disk Group 1 } }
   lasts: 24h
 
 plan:

@@ -6,8 +6,9 @@ briefing:
   - >-
     Situation: Es ist Dienstag, 10:00 Uhr. Der Cluster MAILCLUS stellt Postfächer für 300 Benutzer bereit.
     Obwohl Stromversorgung und Speicherpfade redundant sind, wird in der oberen Leiste „Gefährdet“ angezeigt.
-    Die beiden Clusternetzwerke sind jeweils nur für eine Art von Datenverkehr konfiguriert. Das
-    Taktsignalkabel verläuft über einen Flur, der heute gereinigt wird. Danach sind Elektroarbeiten geplant.
+    Taktsignale laufen nur über interne und gemischte Netzwerke, nicht über solche, die allein dem
+    Clientzugriff dienen. Hinter dem Rack, wo das Taktsignalkabel hängt, wird heute geputzt. Danach sind
+    Elektroarbeiten geplant.
   - >-
     Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
     Störungen ohne Eingriff übersteht. Ein Kabel ist dafür nicht nötig: Ändern Sie auf NODE1 in der
@@ -73,5 +74,5 @@ lessons:
     ausgeschlossen.
   - >-
     Wenn Sie das öffentliche Netzwerk auch für die interne Kommunikation aktivieren, erhalten Sie ohne
-    Mehrkosten einen zweiten Pfad für Taktsignale. Reservieren Sie das private Netzwerk für die interne
-    Kommunikation und weisen Sie ihm die höchste Priorität zu.
+    Mehrkosten einen zweiten Pfad für Taktsignale. Für das private Netzwerk genügt die interne Kommunikation,
+    weil kein Benutzer es erreicht.

@@ -5,9 +5,9 @@ summary: >-
 briefing:
   - >-
     Situation: It is 10:00 AM on Tuesday. The MAILCLUS cluster serves 300 users. The cluster has redundant
-    power feeds and storage paths, but the top bar still shows the “At risk” indicator. The cluster has two
-    networks, each configured for only one type of traffic. The heartbeat cable runs across a hallway that
-    will be cleaned today. Electrical work is scheduled for later in the day.
+    power feeds and storage paths, but the top bar still shows the “At risk” indicator. Heartbeats use only
+    internal and mixed networks, and not those that are set to client access only. The floor behind the rack,
+    where the heartbeat cable hangs, will be cleaned today. Electrical work is scheduled for later in the day.
   - >-
     Task: Provide a second network path for heartbeats so that the cluster can handle today's failures
     automatically. No cabling is needed: change a network's properties in Cluster Administrator on NODE1.
@@ -57,4 +57,4 @@ lessons:
     Quorum arbitration then forces a healthy node out of the cluster.
   - >-
     Enabling all communications on the public network provides a second heartbeat path at no extra cost.
-    Reserve the private network for internal communication, and give it the highest priority.
+    The private network only needs internal communication, because no user can reach it.

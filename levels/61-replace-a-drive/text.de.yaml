@@ -13,8 +13,8 @@ briefing:
     Aufgabe: Ersetzen Sie die ausgefallene Festplatte durch eine vom Ersatzteilwagen. Speichersystem und
     Server bleiben eingeschaltet.
 plan:
-  - { label: Schächte 1 und 2, value: "LUN 1 (Quorum), RAID 1, Festplatten mit 36 GB" }
-  - { label: Schächte 3 bis 6, value: "LUN 2 (Postfächer), RAID 5, Festplatten mit 72 GB" }
+  - { label: Schächte 1 und 2, value: "LUN 1 (Q:, Quorum), RAID 1, Festplatten mit 36 GB" }
+  - { label: Schächte 3 bis 6, value: "LUN 2 (S:, Postfächer), RAID 5, Festplatten mit 72 GB" }
   - { label: Festplatten-LEDs, value: "Grün: online. Gelb: ausgefallen. Grün blinkend: Rebuild." }
 objectives:
   remove:
@@ -55,8 +55,8 @@ tempting:
     Datenträger aus. Ein Failover hilft nicht, weil beide Knoten denselben Datenträger verwenden.
 lessons:
   - >-
-    RAID verbirgt eine ausgefallene Festplatte vor Windows und dem Cluster. Nur die LED und die Ereignisse des
-    Speicheragenten melden den Ausfall, deshalb muss jemand sie überwachen.
+    RAID verbirgt eine ausgefallene Festplatte vor Windows und dem Cluster. Nur die LED und die Warnungen des
+    Speichersystems melden den Ausfall, deshalb muss jemand sie überwachen.
   - >-
     Ein beeinträchtigter Verbund ist bis zum Ende des Rebuilds nicht redundant. Tauschen Sie eine ausgefallene
     Festplatte zügig aus.

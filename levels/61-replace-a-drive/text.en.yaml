@@ -10,8 +10,8 @@ briefing:
     stops. When you insert a replacement, the array rebuilds the missing data from the other drives.
   - "Task: Replace the failed drive with one from the spares cart. Leave the array and the servers running."
 plan:
-  - { label: Bays 1 and 2, value: "LUN 1 (quorum), RAID 1, 36 GB drives" }
-  - { label: Bays 3 to 6, value: "LUN 2 (mailboxes), RAID 5, 72 GB drives" }
+  - { label: Bays 1 and 2, value: "LUN 1 (Q:, quorum), RAID 1, 36 GB drives" }
+  - { label: Bays 3 to 6, value: "LUN 2 (S:, mailboxes), RAID 5, 72 GB drives" }
   - { label: Drive LEDs, value: "Green: online. Amber: failed. Flashing green: rebuilding." }
 objectives:
   remove:
@@ -51,7 +51,7 @@ tempting:
     nodes use the same disk.
 lessons:
   - >-
-    RAID hides a failed drive from Windows and from the cluster. Only the LED and the storage agent’s events
-    report it, so someone must watch them.
+    RAID hides a failed drive from Windows and from the cluster. Only the LED and the array’s alerts report
+    it, so someone must watch them.
   - A degraded set has no redundancy until its rebuild has finished. Replace a failed drive promptly.
   - A rebuild reads every other drive in the set, so users notice that Outlook is slower until it ends.

@@ -6,18 +6,19 @@ briefing:
   - >-
     Situation: Es ist Mittwoch, 13:30 Uhr. Die Überwachung meldet seit dem Vormittag einen ausgefallenen
     Speicherpfad. Keiner der 400 Benutzer hat etwas bemerkt. Das Speicherteam schreibt: „Um 15:00 Uhr
-    aktualisieren wir die Firmware von FC-SW2, der Switch ist dann fünf Minuten außer Betrieb. Da alles
+    aktualisieren wir die Firmware von FC-SW2, er ist dann fünf Minuten außer Betrieb. Da alles
     doppelt angeschlossen ist, merkt ihr nichts davon.“
   - >-
     Aufgabe: Finden Sie die defekte Komponente und stellen Sie die Redundanz wieder her, bevor die
     Aktualisierung beginnt.
   - >-
-    Hinweis: Server, Speichersystem und Kabel warten Sie selbst. Auf dem Ersatzteilwagen liegen ein Kabel, ein
-    Hostbusadapter und ein Speichercontroller.
+    Hinweis: Folgen Sie den Link-LEDs zum gestörten Pfad, und ändern Sie dort immer nur eines: erst den
+    Anschluss, dann das Kabel, zuletzt den Adapter. Server, Speichersystem und Kabel warten Sie selbst. Auf
+    dem Ersatzteilwagen liegen ein Kabel, ein Hostbusadapter und ein Speichercontroller.
 plan:
   - { label: "FC-SW1", value: "HBA1 beider Knoten und Controller A von ARRAY1" }
   - { label: "FC-SW2", value: "HBA2 beider Knoten und Controller B von ARRAY1" }
-  - { label: "Zonen", value: "Je eine für einen Knoten und das Speichersystem, nach World Wide Name" }
+  - { label: "Zonen", value: "Jeder FC-Switch lässt nur Adapter zu, deren World Wide Name in einer Zone steht" }
   - { label: "Stromversorgung", value: "FC-SW1 an PDU-A, FC-SW2 an UPS-A" }
 objectives:
   redundancy:

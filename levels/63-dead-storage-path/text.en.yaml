@@ -6,16 +6,17 @@ briefing:
   - >-
     Situation: It is 1:30 PM on Wednesday. Monitoring has been reporting a lost storage path since this
     morning. None of the 400 users has noticed. The storage team writes: “We are updating the firmware on
-    FC-SW2 at 3:00 PM, and the switch will be down for five minutes. Everything is connected twice, so you
+    FC-SW2 at 3:00 PM, and it will be down for five minutes. Everything is connected twice, so you
     won't notice.”
   - "Task: Find the faulty component, and restore redundancy before the update begins."
   - >-
-    Advice: You service the servers, the array, and the cables yourself. The spares cart has one cable, one
-    host bus adapter, and one array controller.
+    Advice: Follow the link LEDs to the dead path, and change one thing at a time on it: the port, then the
+    cable, and then the adapter. You service the servers, the array, and the cables yourself. The spares cart
+    has one cable, one host bus adapter, and one array controller.
 plan:
   - { label: "FC-SW1", value: "HBA1 of each node, and controller A of ARRAY1" }
   - { label: "FC-SW2", value: "HBA2 of each node, and controller B of ARRAY1" }
-  - { label: "Zones", value: "One for each node and the array, by World Wide Name" }
+  - { label: "Zones", value: "Each FC switch admits only the adapters that its zones list, by World Wide Name" }
   - { label: "Power", value: "FC-SW1 to PDU-A, FC-SW2 to UPS-A" }
 objectives:
   redundancy:

@@ -10,10 +10,10 @@ briefing:
     wir nicht einfach den Switch neu starten?“
   - >-
     Aufgabe: Ermitteln Sie die defekte Komponente und stellen Sie die Redundanz wieder her, bevor das Büro um
-    8:30 Uhr öffnet. Das Arbeitsprotokoll trifft eine Minute nach dem Start der Uhr ein. Wann die Verbindung
-    ausfiel, zeigt das Systemprotokoll in der Ereignisanzeige von NODE2.
-    Sam von der Nachtschicht hat NODE2
-    angehalten, sodass er nichts übernehmen kann. Setzen Sie den Knoten nach der Reparatur in der Clusterverwaltung fort.
+    8:30 Uhr öffnet. Das Arbeitsprotokoll erscheint auf dem Pager, sobald Sie die Uhr starten. Wann die
+    Verbindung ausfiel, zeigt das Systemprotokoll in der Ereignisanzeige von NODE2. Sam von der Nachtschicht
+    hat NODE2 angehalten, sodass er nichts übernehmen kann. Setzen Sie den Knoten nach der Reparatur in der
+    Clusterverwaltung fort.
   - >-
     Hinweis: Vergleichen Sie das Arbeitsprotokoll mit den Ereignisprotokollen und dem Rack, bevor Sie etwas
     austauschen. Sagen Sie im Team den anderen genau, was Sie sehen.
@@ -26,8 +26,8 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        Sie benötigen drei Angaben: wann die Verbindung ausfiel, welchen Switchanschluss sie nutzt und wer zu
-        dieser Zeit dort arbeitete.
+        Sie benötigen drei Angaben: wann die Verbindung ausfiel, welchen Switchanschluss sie nutzt und was zu
+        dieser Zeit dort geschah. Steht die Verbindung wieder, ist NODE2 nur noch angehalten.
       - >-
         Suchen Sie im Systemprotokoll von NODE2 die Uhrzeit des nächtlichen Ausfalls und verfolgen Sie das
         Kabel von NIC1 zum Switch. Schlagen Sie beides im Arbeitsprotokoll auf dem Pager nach. Setzen Sie den

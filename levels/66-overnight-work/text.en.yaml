@@ -8,13 +8,13 @@ briefing:
     link overnight. The electricians, the network team, and the server vendor all worked in the rack. Your
     manager has called them: “Each crew blames the other two. Can’t we just restart the switch?”
   - >-
-    Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM. Start the
-    clock, and the work log arrives within a minute. The System log in NODE2’s Event Viewer shows when the link
-    failed. Sam from the night shift has paused NODE2, so it cannot take over. After the
-    repair, right-click it in Cluster Administrator, and select Resume Node.
+    Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM. The work log
+    appears on the pager when you start the clock. The System log in NODE2’s Event Viewer shows when the link
+    failed. Sam from the night shift has paused NODE2, so it cannot take over. After the repair, right-click
+    it in Cluster Administrator, and select Resume Node.
   - >-
-    Advice: Compare the work log with the event logs and the rack before you replace anything. In a team, tell the others
-    exactly what you see.
+    Advice: Compare the work log with the event logs and the rack before you replace anything. In a team, tell
+    the others exactly what you see.
 plan:
   - { label: "Public network", value: "NIC1 on each node, to any port on LAN-SW1" }
   - { label: "Power", value: "Each node to PDU-A and UPS-A" }
@@ -24,8 +24,8 @@ objectives:
     title: Restore redundancy
     hints:
       - >-
-        You need three facts: when the link failed, which switch port it uses, and who was working there at
-        that time.
+        You need three facts: when the link failed, which switch port it uses, and what was being done there
+        at that time. Once the link is back, only NODE2’s pause remains.
       - >-
         Find the time of last night’s failure in the System log on NODE2, and follow the cable from its NIC1
         to the switch. Look up that time and port in the work log on the pager. After the repair, resume the

@@ -12,8 +12,8 @@ briefing:
     Aufgabe: Stellen Sie das private Netzwerk so wieder her, dass beide Knoten den Änderungstickets und dem
     Plan entsprechen. Nennen Sie im Bericht einen Knoten, der von einem Ticket abwich.
   - >-
-    Hinweis: Jede der Änderungen kann zurückgenommen worden sein. Beide Tickets erreichen den Pager in etwa
-    einer Minute. Einigen Sie sich im Team auf die Sollkonfiguration, bevor jemand etwas ändert.
+    Hinweis: Jede der Änderungen kann zurückgenommen worden sein. Beide Tickets erreichen den Pager, sobald
+    Sie die Uhr starten. Einigen Sie sich im Team auf die Sollkonfiguration, bevor jemand etwas ändert.
 plan:
   - { label: "Taktsignal-Switch", value: "Siehe Ticket CHG-41" }
   - { label: "Switchanschlüsse", value: "Anschluss 1 für NIC2 von NODE1, Anschluss 2 für NIC2 von NODE2" }

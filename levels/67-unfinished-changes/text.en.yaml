@@ -11,8 +11,8 @@ briefing:
     Task: Restore the private network so that both nodes match the change tickets and the plan. In your
     report, name a node that did not match its ticket.
   - >-
-    Advice: Either change may have been rolled back. Both tickets reach the pager in about a minute. In a
-    team, agree on the target configuration before anyone changes anything.
+    Advice: Either change may have been rolled back. Both tickets reach the pager when you start the clock. In
+    a team, agree on the target configuration before anyone changes anything.
 plan:
   - { label: "Heartbeat switch", value: "See ticket CHG-41" }
   - { label: "Heartbeat switch ports", value: "Port 1 for NIC2 on NODE1, port 2 for NIC2 on NODE2" }

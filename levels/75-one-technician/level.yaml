@@ -73,6 +73,7 @@ past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:
     - { do: { type: setGroupProperties, group: EVS1, preferredOwners: [NODE1] } }
+    - { do: { type: deleteGroup, group: Disk Group 1 } }
   lasts: 504h
 
 plan:
@@ -98,12 +99,12 @@ twists:
           - { id: failure, kind: hang, target: { kind: ownerOfEvs }, delay: [10m30s, 10m45s] }
       - id: router-restarts # W-17, I-27
         faults:
-          - { id: hidden-dns, kind: dnsServer, target: { kind: cluster }, delay: [1s, 5s] }
+          - { id: hidden-dns, kind: dnsServer, target: { kind: cluster }, delay: [2s, 5s] }
           - { id: restart, kind: gateway, target: { kind: network, network: Public }, delay: [65s, 70s], flapping: { bad: 2m30s, good: 1s, times: 1 } }
           - { id: failure, kind: hang, target: { kind: ownerOfEvs }, delay: [9m45s, 10m] }
       - id: router-down # W-17, I-27
         faults:
-          - { id: hidden-dns, kind: dnsServer, target: { kind: cluster }, delay: [1s, 5s] }
+          - { id: hidden-dns, kind: dnsServer, target: { kind: cluster }, delay: [2s, 5s] }
           - { id: router, kind: gateway, target: { kind: network, network: Public }, delay: [65s, 70s] }
       - id: failover-works # F-3
         faults:
@@ -111,12 +112,12 @@ twists:
           - { id: adapter, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [65s, 70s] }
           - { id: failure, kind: hang, target: { kind: ownerOfEvs }, delay: [10m30s, 10m45s] }
       - id: failover-off # P-1
-        colleagues: [{ id: threshold, do: { type: setGroupProperties, group: EVS1, failoverThreshold: 0 }, delay: [1s, 5s] }]
+        colleagues: [{ id: threshold, do: { type: setGroupProperties, group: EVS1, failoverThreshold: 0 }, delay: [2s, 5s] }]
         faults:
           - { id: adapter, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [65s, 70s] }
       - id: dns-blocks-failover # I-27
         faults:
-          - { id: dns, kind: dnsServer, target: { kind: cluster }, delay: [1s, 5s] }
+          - { id: dns, kind: dnsServer, target: { kind: cluster }, delay: [2s, 5s] }
           - { id: adapter, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [65s, 70s] }
 
 # A cause applies only in the variants that have its fault.

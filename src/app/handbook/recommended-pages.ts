@@ -227,6 +227,9 @@ const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
   'nlb.converging': 'convergence',
 };
 
+/** A misleading clue that was there from the start is not a subject to read up on. */
+const isDistraction = ({ role, fault }: IncidentCause): boolean => role === 'noise' && fault === undefined;
+
 /** Lists the pages about the subject of a built-in lab. */
 function listLabPages(levelId: string): readonly PageId[] {
   const topic = TOPICS[findTopicOfLevel(levelId) ?? ''];
@@ -254,7 +257,9 @@ export function recommendPagesForRun(
   return [
     ...new Set<PageId>([
       ...listUnsafeActs(world).map(({ rule }) => pageByUnsafeRule[rule] ?? 'unsafe-actions'),
-      ...causes.flatMap((cause) => (cause.occurredAt === null ? [] : getPageForCause(cause))),
+      ...causes.flatMap((cause) =>
+        cause.occurredAt === null || isDistraction(cause) ? [] : getPageForCause(cause),
+      ),
       ...labPages,
       ...weaknesses.map((weakness) => pageByWeakness[weakness]),
       ...events.flatMap((event) =>

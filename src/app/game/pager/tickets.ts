@@ -1,7 +1,7 @@
 import type { PagerCard } from '#content';
 import type { DomainEvent } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
-import { minutes, ms, type SimTime } from '#kernel';
+import { minutes, ms, type SimTime, seconds } from '#kernel';
 import type { LevelText } from '#levels';
 import { isInOutage } from './complaints.ts';
 
@@ -10,6 +10,9 @@ export type TicketsByFault = NonNullable<LevelText['tickets']>;
 
 /** The time between a fault and the ticket that reports it. */
 const TICKET_DELAY = minutes(1);
+/** A colleague's ticket from the first second of a run is a handover note, which is already written. */
+const getTicketTime = ({ type, at }: DomainEvent): SimTime =>
+  ms(type !== 'fault.struck' && at <= seconds(1) ? at : at + TICKET_DELAY);
 
 /**
  * Returns the fault events whose tickets are due by `now`, each with its ticket time. No ticket is sent if, by
@@ -20,8 +23,8 @@ export function listFaultsDueForTicket(
   now: SimTime,
 ): readonly { readonly event: DomainEvent; readonly at: SimTime }[] {
   return events
-    .filter((event) => faultIdStartedBy(event) !== null && event.at + TICKET_DELAY <= now)
-    .map((event) => ({ event, at: ms(event.at + TICKET_DELAY) }))
+    .filter((event) => faultIdStartedBy(event) !== null && getTicketTime(event) <= now)
+    .map((event) => ({ event, at: getTicketTime(event) }))
     .filter(({ event, at }) => !isResolvedBy(at, event, events));
 }
 

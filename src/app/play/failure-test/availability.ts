@@ -1,4 +1,5 @@
 import type { World } from '#domain';
+import { countScoredUsers } from '#domain/selectors';
 import type { CompiledLevel } from '#levels';
 import { getLevelActivity } from '#session';
 import { getPermissions, type ModeId } from '../../game/modes.ts';
@@ -12,7 +13,10 @@ export function allowsFailureTest(level: CompiledLevel): boolean {
 }
 
 /** Whether a run's debrief offers the test. */
-export function offersFailureTest(level: CompiledLevel, { goal }: World, mode: ModeId): boolean {
+export function offersFailureTest(level: CompiledLevel, world: World, mode: ModeId): boolean {
   const can = getPermissions(mode);
+  const { goal } = world;
+  // Once a run has ended, nobody can bring a service online to test it.
+  if (goal.outcome !== 'running' && countScoredUsers(world) === 0) return false;
   return can.failureTest && allowsFailureTest(level) && (can.rehearsal || goal.outcome !== 'running');
 }
