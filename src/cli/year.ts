@@ -32,8 +32,8 @@ const causeNames = { ownWork: "The operator's work", fullLogDrive: 'Full log dri
 
 function describe(item: StoryItem): string {
   if (item.kind === 'change') return `Change ${item.change.kind}: ${item.change.state}`;
-  if (item.kind === 'proposal')
-    return `Proposal ${item.proposal.id}: ${item.proposal.state}${item.assessment ? ` (${item.assessment})` : ''}`;
+  const assessment = item.assessment === undefined ? '' : ` (${item.assessment})`;
+  if (item.kind === 'proposal') return `Proposal ${item.proposal.id}: ${item.proposal.state}${assessment}`;
   if (item.kind !== 'incident') return causeNames[item.kind];
   const { faultKind, hit, isOpen } = item.incident;
   return `${localizeEnumValue('faultKind', faultKind, translateEnglish)}: ${hit}${isOpen ? ' (not repaired)' : ''}`;

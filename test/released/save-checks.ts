@@ -88,7 +88,7 @@ export function checkYears(versions: readonly string[]): void {
         const recorded = await openSaveOrThrow(finished);
         const { proposals } = getYear(recorded.frame().world);
         const start = { level: recorded.level, seed: finished.seed };
-        // The running fixture has had all its proposals, so the release's engine saves a year that has had none.
+        // The running fixture has no proposals left, so the release's engine saves the year at its start.
         const engine = await loadArchivedEngine(finished.simVersion);
         const resumed = await openSaveOrThrow(engine?.createSession(start).save());
         expect(proposals).not.toEqual([]);

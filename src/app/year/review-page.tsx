@@ -28,7 +28,7 @@ interface ReviewPageProps {
   readonly onRoom: () => void;
 }
 
-/** The review before a quarter: the meeting and the year so far. Purchases, risks and figures open on request. */
+/** The review before a quarter: the meeting and the year so far. Everything else opens on request. */
 export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
   const { t } = useTranslation('year');
   const { session, pacer } = game;

@@ -51,8 +51,8 @@ export const yearFaultTargets = {
 } as const satisfies Record<YearFaultKind, ListTargets>;
 
 /**
- * The changes that a colleague can propose. A good change prevents its fault, and any other causes it. A change
- * request ignores `isGood`, because its own facts decide.
+ * The changes that a colleague can propose. A good change prevents its fault, and any other causes it.
+ * A change request ignores `isGood`, because its own facts decide.
  */
 export const proposalSpecs = {
   networkDriver: { isGood: true, fault: 'offloading' },

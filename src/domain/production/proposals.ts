@@ -84,7 +84,7 @@ export const answerProposal: CommandSpec<AnswerProposal> = {
   },
 };
 
-/** A colleague proposes a change during a year from an earlier release, unless it does not apply to the system. */
+/** In a year from an earlier release, a colleague proposes a change if it applies to the system. */
 export function propose(tx: Tx, id: ProposalId, roll: number): void {
   if (listPossibleFaults(tx.world, proposalSpecs[id].fault).length === 0) return;
   addProposal(tx, id);

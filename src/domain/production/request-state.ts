@@ -40,7 +40,7 @@ export function updateRequest(
   }));
 }
 
-/** Whether Tom returns with a safe plan if this one comes to nothing. He drops a change that is not needed. */
+/** Whether Tom returns with a safe plan if this one is not carried out. He drops a needless change. */
 export const isRevisable = ({ now }: World, { isNeeded, dueAt }: ChangeRequest): boolean =>
   isNeeded && now + REVISION_MS < dueAt;
 

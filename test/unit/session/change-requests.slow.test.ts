@@ -99,7 +99,7 @@ describe('the answer to a change request', () => {
     expect(listFaults(session)).toEqual([]);
   });
 
-  it('cannot defer a refusal or an earlier release’s proposal, or roll back a change that was not made', () => {
+  it('cannot defer a refusal or an earlier release’s proposal, or roll back an unmade change', () => {
     const deferral = { type: 'answerProposal', proposal: 'usbDisk', inWindow: true } as const;
     const session = startAtRequest('usbDisk', 'routine');
     expect(session.query({ ...deferral, approve: false })).toMatchObject({ reason: 'year.notDeferrable' });
