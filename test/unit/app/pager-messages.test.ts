@@ -226,3 +226,10 @@ it('the ticket for a brief router failure arrives after the outage that it descr
   expect(events.some(({ type, at }) => type === 'users.restored' && at > 0)).toBe(true);
   expect(listFaultsDueForTicket(events, now)).toHaveLength(1);
 });
+
+it("a colleague's handover note arrives as soon as the clock starts", () => {
+  const session = startVariant('66-overnight-work', 'cable-10pm');
+  session.advanceTo(ms(2000));
+  const { events, now } = session.frame().world;
+  expect(listFaultsDueForTicket(eventsSinceRunStart(events), now).map(({ at }) => at)).toEqual([1000]);
+});
