@@ -129,7 +129,7 @@ items:
           prevent: Der Dienst bleibt auf B, bis ihn jemand verschiebt.
           no-preference: Ohne bevorzugten Knoten hat der Cluster kein Ziel für ein Failback.
 
-  - id: second-heartbeat-path
+  - id: survive-heartbeat-link-failure
     objective: server-plus.availability
     point: heartbeat-paths
     cites: [W-41, W-42]
@@ -147,8 +147,8 @@ items:
     options:
       - { id: both, right: true, do: [{ set: { network: public, role: all } }] }
       - { id: clients, do: [{ set: { network: private, role: all } }] }
-      - { id: threshold, do: [{ set: { group: Files, failover: { threshold: 20 } } }] }
-      - { id: checks, do: [{ set: { resource: Data, isAlive: 10m } }] }
+      - { id: priority, do: [{ set: { network: private, priority: 1 } }] }
+      - { id: quorum, do: [{ move: { group: Cluster Group, to: best } }] }
     text:
       en:
         question: >-
@@ -160,14 +160,14 @@ items:
         options:
           both: Send heartbeats over both of the networks.
           clients: Allow client traffic on the private link.
-          threshold: Raise the number of permitted failovers.
-          checks: Check the shared disk's health less often.
+          priority: Give the private link the highest heartbeat priority.
+          quorum: Move the quorum disk to the other node.
         why:
           both: >-
             With two independent paths, the nodes can distinguish a failed link from a failed partner.
           clients: The heartbeats would still have only one path.
-          threshold: This limit applies to services. It does not affect which nodes are members.
-          checks: Resource health checks are separate from the heartbeats between nodes.
+          priority: A priority only ranks the networks that may carry heartbeats, and there is still only one.
+          quorum: The quorum disk decides which node stays in the cluster. The other one is still removed.
       de:
         question: >-
           Zwei Clusterknoten sind mit einem Clientnetzwerk und über eine private Leitung verbunden. Nur diese
@@ -178,16 +178,16 @@ items:
         options:
           both: Die Taktsignale über beide Netzwerke senden
           clients: Clientverkehr über die private Leitung zulassen
-          threshold: Die Zahl der zulässigen Failover erhöhen
-          checks: Den gemeinsamen Datenträger seltener prüfen lassen
+          priority: Der privaten Leitung die höchste Priorität geben
+          quorum: Das Quorum auf den anderen Knoten verschieben
         why:
           both: >-
             Mit zwei unabhängigen Wegen können die Knoten eine defekte Leitung von einem ausgefallenen Partner
             unterscheiden.
           clients: Die Taktsignale hätten weiterhin nur einen Weg.
-          threshold: >-
-            Diese Grenze gilt für Dienste. Auf die Mitgliedschaft der Knoten wirkt sie sich nicht aus.
-          checks: Die Zustandsprüfung von Ressourcen ist von den Taktsignalen der Knoten unabhängig.
+          priority: >-
+            Die Priorität ordnet nur die Netzwerke, die Taktsignale übertragen dürfen. Es bleibt bei einem.
+          quorum: Das Quorum entscheidet, welcher Knoten im Cluster bleibt. Der andere scheidet weiterhin aus.
 
   - id: independent-network-paths
     objective: server-plus.availability
@@ -345,11 +345,11 @@ items:
             Ein Gewicht ist kein Prozentwert. WEB1 erhielte 50 von 90 Anteilen, also etwa 56 Prozent.
           sixty: Die Gewichte müssen nicht 100 ergeben. WEB1 erhielte 60 Prozent.
 
-  - id: lost-shopping-carts
+  - id: keep-sessions-on-one-server
     objective: server-plus.availability
     cites: [B-130]
     handbook: affinity
-    options: [{ id: affinity, right: true }, { id: round-robin }, { id: health }, { id: weights }]
+    options: [{ id: affinity, right: true }, { id: port }, { id: least }, { id: standby }]
     text:
       en:
         question: >-
@@ -360,17 +360,16 @@ items:
           you configure?
         options:
           affinity: Affinity by client address
-          round-robin: Round-robin distribution
-          health: More frequent health checks
-          weights: Equal server weights
+          port: Hashing by source address and port
+          least: Least-connections scheduling
+          standby: Priority-based failover
         why:
           affinity: >-
             Affinity, also called session persistence, keeps sending a client to the server that holds its
             cart.
-          round-robin: >-
-            Successive connections would go to different servers, which is what causes the problem.
-          health: Both servers are healthy. Each simply lacks the other's sessions.
-          weights: Weights determine how much traffic a server receives, not which clients it serves.
+          port: Each new connection has a different source port, so one client still reaches both servers.
+          least: This evens out the load, but a client's next connection can still go to the other server.
+          standby: The carts would be kept, but only because the second server would be idle.
       de:
         question: >-
           Ein Webshop hält jeden Warenkorb im Arbeitsspeicher des Webservers. Seit Sie einen zweiten Server
@@ -380,18 +379,18 @@ items:
           konfigurieren Sie?
         options:
           affinity: Affinität nach Clientadresse
-          round-robin: Verteilung per Round Robin
-          health: Häufigere Zustandsprüfungen
-          weights: Gleiche Servergewichte
+          port: Hashverfahren nach Quelladresse und Quellport
+          least: Verteilung nach Verbindungszahl
+          standby: Failover nach Priorität
         why:
           affinity: >-
             Die Affinität, auch Sitzungspersistenz genannt, leitet einen Client stets zu dem Server, der
             seinen Warenkorb hält.
-          round-robin: >-
-            Aufeinanderfolgende Verbindungen gingen an verschiedene Server. Genau das verursacht den Fehler.
-          health: Beide Server sind intakt. Sie kennen lediglich die Sitzungen des anderen nicht.
-          weights: >-
-            Gewichte bestimmen, wie viel Verkehr ein Server erhält, nicht aber, welche Clients er bedient.
+          port: >-
+            Jede neue Verbindung hat einen anderen Quellport. Ein Client erreicht also weiterhin beide Server.
+          least: >-
+            Das gleicht die Last aus. Die nächste Verbindung eines Clients kann aber zum anderen Server gehen.
+          standby: Die Warenkörbe blieben erhalten, aber nur, weil der zweite Server ungenutzt wäre.
 
   - id: active-active-headroom
     objective: server-plus.availability

@@ -288,11 +288,11 @@ items:
             Das belegt, dass die Medien lesbar sind, nicht aber, dass sie alles Nötige enthalten.
           logs: Ein Auftrag meldet auch dann Erfolg, wenn ein wichtiger Ordner nie ausgewählt war.
 
-  - id: store-backups-off-site
+  - id: choose-off-site-location
     objective: server-plus.backup
     cites: [S-9]
     handbook: backup-methods
-    options: [{ id: distant, right: true }, { id: neighbor }, { id: floor }, { id: offline }]
+    options: [{ id: distant, right: true }, { id: street }, { id: floor }, { id: safe }]
     text:
       en:
         question: >-
@@ -303,15 +303,16 @@ items:
           you keep a second copy?
         options:
           distant: In a provider's vault in another region
-          neighbor: In the basement of the building next door
+          street: In a bank vault across the street
           floor: On a second appliance on the top floor
-          offline: On offline tapes in the server room
+          safe: In a fire-rated media safe in the server room
         why:
           distant: >-
             An off-site copy must be far enough away that the same event cannot destroy both copies.
-          neighbor: This is off-site, but exposed to the same flood.
+          street: This is off-site, but exposed to the same flood.
           floor: This might escape a flood, but not the loss of the building.
-          offline: Offline media resist malware, but would be destroyed with the servers.
+          safe: >-
+            A fire rating applies for a limited time, and does not cover a flood or the loss of the building.
       de:
         question: >-
           Ein Unternehmen hat ein einziges Gebäude, das an einem Fluss liegt. Die Server werden auf ein
@@ -321,17 +322,18 @@ items:
           Wo bewahren Sie eine zweite Kopie auf?
         options:
           distant: Bei einem Dienstleister in einer anderen Region
-          neighbor: Im Keller des unmittelbaren Nachbargebäudes
+          street: In einem Bankschließfach auf der anderen Straßenseite
           floor: Auf einem zweiten Plattensystem im Dachgeschoss
-          offline: Auf entnommenen Bändern im Serverraum selbst
+          safe: In einem Datensicherungsschrank im Serverraum
         why:
           distant: >-
             Eine ausgelagerte Kopie muss so weit entfernt sein, dass dasselbe Ereignis nicht beide Kopien
             zerstört.
-          neighbor: Die Kopie ist zwar ausgelagert, aber demselben Hochwasser ausgesetzt.
+          street: Die Kopie ist zwar ausgelagert, aber demselben Hochwasser ausgesetzt.
           floor: Das übersteht vielleicht ein Hochwasser, nicht aber den Verlust des Gebäudes.
-          offline: >-
-            Entnommene Medien sind vor Schadsoftware sicher, würden aber mit den Servern zerstört.
+          safe: >-
+            Der Brandschutz gilt nur für begrenzte Zeit und hilft weder bei Hochwasser noch beim Verlust des
+            Gebäudes.
 
   - id: back-up-for-bare-metal
     objective: server-plus.backup

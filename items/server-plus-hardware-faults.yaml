@@ -13,7 +13,7 @@ items:
       - { wait: 20m }
       - { fault: { kind: part, part: ARRAY/bay3 } }
       - { wait: 1m }
-    exhibit: { kind: events, node: A, ids: [3120, 3121, 3111] }
+    exhibit: { kind: events, node: A, ids: [3120, 3121, 3111], date: weekday }
     goal: [{ within: { time: 2d, expect: { raid: Data, state: Ok } } }]
     options:
       - id: failed-first
@@ -100,7 +100,7 @@ items:
       - { wait: 30m }
       - { takeOut: ARRAY/bay3 }
       - { wait: 1m }
-    exhibit: { kind: events, node: A, ids: [3120, 3122, 3114] }
+    exhibit: { kind: events, node: A, ids: [3120, 3122, 3114], date: weekday }
     goal: [{ wait: 1m }, { expect: { raid: Data, state: Degraded } }]
     options:
       - id: reinsert
@@ -311,7 +311,7 @@ items:
         FEED1: { model: building-feed, outlets: [SRV1] }
         FEED2: { model: building-feed, outlets: [SRV1] }
     steps: [{ fault: { kind: part, part: SRV1/psu2 } }, { wait: 1m }]
-    exhibit: { kind: events, node: SRV1, ids: [3120] }
+    exhibit: { kind: events, node: SRV1, ids: [3120], date: weekday }
     goal:
       - { always: { for: 5m, expect: { group: Files, state: Online } } }
       - { expect: { part: SRV1/psu2, state: Ok } }
@@ -426,7 +426,7 @@ items:
             Verwenden Sie denselben Steckplatz, und schützen Sie die Karte vor elektrostatischer Entladung.
           start: Prüfen Sie Link und IP-Einstellungen, bevor der Knoten den Dienst wieder übernimmt.
 
-  - id: common-storage-path-fault
+  - id: locate-shared-path-fault
     objective: server-plus.hardware-faults
     cites: [HW-21, HW-22]
     handbook: hardware-repair
@@ -444,14 +444,27 @@ items:
       - id: controller
         right: true
         do: [{ takeOut: ARRAY/controllerB }, { fit: { part: ARRAY/controllerB } }]
-      - { id: other, do: [{ takeOut: ARRAY/controllerA }, { fit: { part: ARRAY/controllerA } }] }
+      - { id: uplink, do: [{ takeOut: ARRAY/b0/cable }, { fit: { part: ARRAY/b0/cable } }] }
       - id: cables
         do:
           - { takeOut: A/hba2/cable }
           - { fit: { part: A/hba2/cable } }
           - { takeOut: B/hba2/cable }
           - { fit: { part: B/hba2/cable } }
-      - { id: battery, do: [{ takeOut: ARRAY/battery }, { fit: { part: ARRAY/battery } }] }
+      - id: hbas
+        do:
+          - { shutdown: A }
+          - { wait: 5m }
+          - { takeOut: A/hba2 }
+          - { fit: { part: A/hba2 } }
+          - { powerOn: A }
+          - { wait: 10m }
+          - { shutdown: B }
+          - { wait: 5m }
+          - { takeOut: B/hba2 }
+          - { fit: { part: B/hba2 } }
+          - { powerOn: B }
+          - { wait: 10m }
     text:
       en:
         question: >-
@@ -461,15 +474,15 @@ items:
 
           You need to restore redundancy with the fewest parts. What should you replace?
         options:
-          controller: Controller B
-          other: Controller A
+          controller: Controller B of the array
+          uplink: The cable from switch 2 to the array
           cables: The cables from the servers to switch 2
-          battery: The array's cache battery
+          hbas: The second HBA in each server
         why:
           controller: Both lost paths end there, and you have ruled out the cable and the switch port.
-          other: It serves the only remaining paths. Removing it disconnects both servers.
+          uplink: The port stayed dark with a new cable, so the cable is not the cause.
           cables: These cables have a link, and two cables rarely fail at the same moment.
-          battery: A failed battery slows writes but does not take a port offline.
+          hbas: Both HBAs have a link, and neither can turn off the array's port.
       de:
         question: >-
           Zwei Server haben je einen Pfad über Switch 1 zu Speichercontroller A und einen über Switch 2 zu
@@ -478,17 +491,17 @@ items:
 
           Sie müssen die Redundanz mit möglichst wenigen Teilen wiederherstellen. Was tauschen Sie?
         options:
-          controller: Controller B
-          other: Controller A
+          controller: Controller B des Speichersystems
+          uplink: Das Kabel von Switch 2 zum Speichersystem
           cables: Die Kabel von den Servern zu Switch 2
-          battery: Den Cache-Akku des Speichersystems
+          hbas: Den zweiten HBA in beiden Servern
         why:
           controller: >-
             Beide verlorenen Pfade enden dort, und Kabel und Switchport haben Sie ausgeschlossen.
-          other: >-
-            Über ihn laufen die einzigen verbliebenen Pfade. Ohne ihn verlieren beide Server den Zugriff.
+          uplink: Auch mit einem neuen Kabel kam kein Link zustande. Das Kabel ist also nicht die Ursache.
           cables: Diese Kabel haben einen Link, und zwei Kabel fallen selten im selben Moment aus.
-          battery: Ein defekter Akku bremst Schreibvorgänge, legt aber keinen Port still.
+          hbas: >-
+            Beide HBAs haben einen Link, und keiner von ihnen kann den Port des Speichersystems stilllegen.
 
   - id: read-raid-states
     kind: match
@@ -586,7 +599,7 @@ items:
       - { wait: 2d }
       - { fault: { kind: predictive, part: ARRAY/bay4 } }
       - { wait: 1m }
-    exhibit: { kind: events, node: A, ids: [3120, 3121, 3113] }
+    exhibit: { kind: events, node: A, ids: [3120, 3121, 3113], date: weekday }
     options:
       - { id: controller, right: true, holds: [{ expect: { part: ARRAY/controllerB, stateNot: Ok } }] }
       - { id: predictive, right: true, holds: [{ expect: { part: ARRAY/bay4, stateNot: Ok } }] }

@@ -195,7 +195,7 @@ items:
         FEED: { model: building-feed, outlets: [UPS1] }
         UPS1: { model: ups-large, outlets: [A, A, B, B, ARRAY] }
     steps: [{ fault: { kind: part, part: FEED } }, { wait: 10s }]
-    exhibit: { kind: events, node: A, ids: [3130] }
+    exhibit: { kind: events, node: A, ids: [3130], date: weekday }
     goal:
       - { always: { for: 5m, expect: { group: Files, state: Online } } }
       - { expect: { part: UPS1, watts: { atMost: 1200 } } }
@@ -262,7 +262,7 @@ items:
         FEED: { model: building-feed, outlets: [PDU1] }
         PDU1: { model: pdu-12, rating: 500, outlets: [B, TEST] }
     steps: [{ wait: 10m }]
-    exhibit: { kind: events, node: A, ids: [3132, 3133] }
+    exhibit: { kind: events, node: A, ids: [3132, 3133], date: weekday }
     goal: [{ wait: 30m }, { expect: { part: PDU1, state: Ok } }, { expect: { node: B, state: Up } }]
     options:
       - id: unplug
@@ -363,11 +363,11 @@ items:
           downstream: Die erste USV muss weiterhin alles versorgen, auch die zweite USV.
           battery: Zusätzliche Akkus verlängern die Laufzeit, erhöhen aber nicht die Nennleistung.
 
-  - id: rack-recirculation
+  - id: stop-hot-air-recirculation
     objective: server-plus.racks
     cites: [S-2]
     handbook: racks
-    options: [{ id: blanking, right: true }, { id: spread }, { id: door }, { id: reverse }]
+    options: [{ id: blanking, right: true }, { id: spread }, { id: setpoint }, { id: open }]
     text:
       en:
         question: >-
@@ -376,18 +376,18 @@ items:
 
           You need to correct the cause without using more energy. What should you do?
         options:
-          blanking: Cover the gaps with panels.
+          blanking: Install blanking panels.
           spread: Space the servers evenly.
-          door: Install a solid rear door.
-          reverse: Turn every second server around.
+          setpoint: Lower the cooling set point.
+          open: Remove the front door.
         why:
           blanking: >-
             Hot exhaust air flows forward through open rack units. Blanking panels make the servers draw from
             the cold aisle again.
           spread: >-
             Servers are cooled from front to rear and need no space between them. Each gap lets hot air return.
-          door: A solid door traps the exhaust air in the rack.
-          reverse: The reversed servers would draw from the hot aisle and blow into the cold one.
+          setpoint: Colder supply air takes more energy, and the exhaust air still returns through the gaps.
+          open: The cold air is not being blocked. Exhaust air would still flow forward through the gaps.
       de:
         question: >-
           Nach dem Ausbau mehrerer Server melden die übrigen Server im Rack höhere Ansaugtemperaturen. Die
@@ -395,10 +395,10 @@ items:
 
           Sie müssen die Ursache beheben, ohne mehr Energie zu verbrauchen. Was tun Sie?
         options:
-          blanking: Die Lücken mit Blenden abdecken
+          blanking: Blindblenden einsetzen
           spread: Die Server gleichmäßig verteilen
-          door: Eine geschlossene Rücktür einbauen
-          reverse: Jeden zweiten Server umdrehen
+          setpoint: Die Zuluft stärker kühlen
+          open: Die Fronttür aushängen
         why:
           blanking: >-
             Durch offene Höheneinheiten strömt warme Abluft nach vorn. Mit Blindblenden saugen die Server
@@ -406,10 +406,12 @@ items:
           spread: >-
             Server werden von vorn nach hinten gekühlt und brauchen keinen Abstand. Durch jede Lücke strömt
             warme Luft zurück.
-          door: Eine geschlossene Tür staut die Abluft im Rack.
-          reverse: Die umgedrehten Server würden aus dem Warmgang ansaugen und in den Kaltgang blasen.
+          setpoint: >-
+            Kältere Zuluft kostet mehr Energie, und die Abluft strömt weiterhin durch die Lücken zurück.
+          open: >-
+            Die Kaltluft wird nicht behindert. Die Abluft würde weiterhin durch die Lücken nach vorn strömen.
 
-  - id: service-servers-on-rails
+  - id: keep-rack-from-tipping
     kind: multiple
     objective: server-plus.racks
     cites: [S-1]
@@ -417,9 +419,9 @@ items:
     options:
       - { id: stabilize, right: true }
       - { id: single, right: true }
-      - { id: counterweight }
-      - { id: support }
-      - { id: panels }
+      - { id: brakes }
+      - { id: halfway }
+      - { id: helper }
     text:
       en:
         question: >-
@@ -430,18 +432,16 @@ items:
         options:
           stabilize: Lower the leveling feet and attach the stabilizers.
           single: Extend one server at a time.
-          counterweight: Move the UPS above the servers as a counterweight.
-          support: Extend the lowest server to support the others.
-          panels: Remove the rear door to reduce the weight.
+          brakes: Lock the brakes on the front casters.
+          halfway: Extend the three servers no more than halfway.
+          helper: Have a colleague steady the rack from behind.
         why:
           stabilize: >-
             The feet keep the rack from rolling, and the stabilizers support it when weight moves forward.
           single: Each extended server moves the center of gravity toward the front edge.
-          counterweight: This raises the center of gravity. The heaviest equipment belongs at the bottom.
-          support: >-
-            Rails are not designed for additional loads, and a second extended server makes tipping more
-            likely.
-          panels: Less weight at the rear does nothing to stop the rack from tipping forward.
+          brakes: Brakes stop the rack from rolling, but not from tipping over its front casters.
+          halfway: Three partly extended servers can move more weight forward than one that is fully extended.
+          helper: A loaded rack is too heavy for a person to hold, and anyone who tries can be injured.
       de:
         question: >-
           Sie möchten den Arbeitsspeicher von drei schweren Servern erweitern, die auf Auszugsschienen in
@@ -453,19 +453,18 @@ items:
         options:
           stabilize: Die Stellfüße absenken und den Kippschutz montieren
           single: Jeweils einen einzigen Server herausziehen
-          counterweight: Die USV als Gegengewicht über den Servern einbauen
-          support: Den untersten Server als Stütze herausziehen
-          panels: Die Rücktür aushängen, um Gewicht zu sparen
+          brakes: Die Bremsen der vorderen Rollen feststellen
+          halfway: Die drei Server höchstens zur Hälfte herausziehen
+          helper: Das Rack von einer zweiten Person festhalten lassen
         why:
           stabilize: >-
             Die Füße verhindern das Wegrollen, und der Kippschutz stützt das Rack, wenn sich Gewicht nach vorn
             verlagert.
           single: Jeder ausgezogene Server verlagert den Schwerpunkt zur Vorderkante.
-          counterweight: Das hebt den Schwerpunkt an. Die schwersten Geräte gehören nach unten.
-          support: >-
-            Die Schienen sind nicht für Zusatzlasten ausgelegt, und ein zweiter ausgezogener Server erhöht die
-            Kippgefahr.
-          panels: Weniger Gewicht auf der Rückseite verhindert nicht, dass das Rack nach vorn kippt.
+          brakes: Die Bremsen verhindern das Wegrollen, nicht aber das Kippen über die vorderen Rollen.
+          halfway: >-
+            Drei halb ausgezogene Server können mehr Gewicht nach vorn verlagern als ein ganz ausgezogener.
+          helper: Ein bestücktes Rack kann niemand halten, und schon der Versuch ist gefährlich.
 
   - id: postpone-power-work
     kind: multiple
@@ -481,7 +480,7 @@ items:
         PDU1: { model: pdu-12, outlets: [A, B, ARRAY] }
         PDU2: { model: pdu-12, outlets: [A, B, ARRAY] }
     steps: [{ fault: { kind: part, part: ARRAY/psu1 } }, { wait: 1m }]
-    exhibit: { kind: events, node: A, ids: [3120] }
+    exhibit: { kind: events, node: A, ids: [3120], date: weekday }
     options:
       - id: second-feed
         right: true

@@ -147,12 +147,12 @@ items:
           active: >-
             Der Produktivbetrieb an zwei Orten ist die schnellste, aber auch die teuerste Lösung.
 
-  - id: replicate-without-data-loss
+  - id: replicate-with-zero-rpo
     objective: server-plus.recovery
     point: replication-mode
     cites: [S-13]
     handbook: backup-methods
-    options: [{ id: synchronous, right: true }, { id: asynchronous }, { id: logs }, { id: local }]
+    options: [{ id: synchronous, right: true }, { id: asynchronous }, { id: logs }, { id: cache }]
     text:
       en:
         question: >-
@@ -161,16 +161,16 @@ items:
           You need to ensure that no confirmed transaction is lost, even if the primary data center is
           destroyed without warning. What should you use?
         options:
-          synchronous: Synchronous replication
+          synchronous: Synchronous replication between the sites
           asynchronous: Continuous asynchronous replication
           logs: Transaction log shipping once a minute
-          local: A mirror within the primary data center
+          cache: Asynchronous replication with a battery-backed cache
         why:
           synchronous: >-
             A write is confirmed only after both sites have stored it, which allows an RPO of zero.
           asynchronous: Writes are confirmed before they reach the replica, so the latest ones can be lost.
           logs: Up to a minute of transactions would exist only at the destroyed site.
-          local: Both copies would be destroyed together.
+          cache: The battery protects pending writes from a power failure, but not from the loss of the site.
       de:
         question: >-
           Für ein Zahlungssystem gibt es ein zweites Rechenzentrum in 10 km Entfernung, das über eine schnelle
@@ -179,10 +179,10 @@ items:
           Auch wenn das erste Rechenzentrum ohne Vorwarnung zerstört wird, darf keine bestätigte Transaktion
           verloren gehen. Was setzen Sie ein?
         options:
-          synchronous: Synchrone Replikation
+          synchronous: Synchrone Replikation zwischen den Standorten
           asynchronous: Fortlaufende asynchrone Replikation
           logs: Minütlicher Versand der Transaktionsprotokolle
-          local: Ein Spiegel im ersten Rechenzentrum
+          cache: Asynchrone Replikation mit akkugepuffertem Cache
         why:
           synchronous: >-
             Ein Schreibvorgang wird erst bestätigt, wenn beide Standorte ihn gespeichert haben. Das ermöglicht
@@ -191,7 +191,9 @@ items:
             Schreibvorgänge werden bestätigt, bevor sie das Replikat erreichen. Die letzten können verloren
             gehen.
           logs: Die Transaktionen von bis zu einer Minute lägen nur am zerstörten Standort.
-          local: Beide Kopien würden zugleich zerstört.
+          cache: >-
+            Der Akku schützt ausstehende Schreibvorgänge bei einem Stromausfall, nicht aber beim Verlust des
+            Standorts.
 
   - id: replicate-over-distance
     objective: server-plus.recovery

@@ -1,9 +1,9 @@
 items:
-  - id: script-stops-on-error
+  - id: script-handles-failed-drain
     objective: server-plus.scripting
     cites: [WS-54, WS-56]
     handbook: drain
-    options: [{ id: stop, right: true }, { id: log }, { id: pause }, { id: order }]
+    options: [{ id: stop, right: true }, { id: alert }, { id: pause }, { id: retry }]
     text:
       en:
         question: >-
@@ -13,14 +13,14 @@ items:
           You need to prevent this kind of outage. How should you change the script?
         options:
           stop: End the script if any step fails.
-          log: Write every error to a log file.
+          alert: Send an alert if any step fails.
           pause: Wait five minutes before each restart.
-          order: Process the nodes in reverse order.
+          retry: Retry a failed drain once before the restart.
         why:
           stop: A restart is safe only after a successful drain, so the script must not continue without one.
-          log: A log explains the outage afterward, but does not prevent it.
+          alert: The script continues, and restarts the node before anyone can respond.
           pause: A role that could not move is still on the node five minutes later.
-          order: The drain can fail on any node, whatever its position in the loop.
+          retry: If the second attempt also fails, the script still restarts a node that hosts a role.
       de:
         question: >-
           Ein Skript gleicht die Rollen jedes Clusterknotens aus, aktualisiert ihn, startet ihn neu und setzt
@@ -30,22 +30,22 @@ items:
           Sie müssen solche Ausfälle verhindern. Wie ändern Sie das Skript?
         options:
           stop: Bei jedem Fehler das Skript beenden
-          log: Jeden Fehler in eine Datei schreiben
+          alert: Bei jedem Fehler eine Warnung senden
           pause: Vor jedem Neustart fünf Minuten warten
-          order: Die Reihenfolge der Knoten umkehren
+          retry: Den Rollenausgleich einmal wiederholen
         why:
           stop: >-
             Ein Neustart ist nur nach einem erfolgreichen Rollenausgleich sicher. Ohne ihn darf das Skript
             nicht weiterlaufen.
-          log: Ein Protokoll erklärt den Ausfall im Nachhinein, verhindert ihn aber nicht.
+          alert: Das Skript läuft weiter und startet den Knoten neu, bevor jemand eingreifen kann.
           pause: Eine Rolle, die nicht wechseln konnte, läuft auch fünf Minuten später auf dem Knoten.
-          order: Der Rollenausgleich kann auf jedem Knoten scheitern, gleich an welcher Stelle der Schleife.
+          retry: Scheitert auch der zweite Versuch, startet das Skript den Knoten weiterhin samt Rolle neu.
 
-  - id: script-waits-for-a-state
+  - id: script-waits-for-drain
     objective: server-plus.scripting
     cites: [WS-54]
     handbook: drain
-    options: [{ id: while, right: true }, { id: once }, { id: each }, { id: fixed }]
+    options: [{ id: while, right: true }, { id: once }, { id: count }, { id: delay }]
     text:
       en:
         question: >-
@@ -56,13 +56,13 @@ items:
         options:
           while: A while loop with a status query
           once: An if statement that tests the status
-          each: A foreach statement that lists the nodes
-          fixed: A fixed delay of ten seconds
+          count: A for loop with ten status queries
+          delay: A fixed delay of ten minutes
         why:
           while: The loop repeats the test for as long as the drain is in progress.
           once: An if statement tests its condition only once, and does not wait.
-          each: This loop runs once for each node, regardless of the status.
-          fixed: The script would continue too early whenever the drain takes longer.
+          count: The loop ends after ten queries, whether or not the drain has finished.
+          delay: This is long enough, but the script would keep waiting after a short drain had ended.
       de:
         question: >-
           Ein Skript startet den Rollenausgleich eines Knotens. Der Befehl kehrt sofort zurück, der Vorgang
@@ -72,15 +72,15 @@ items:
         options:
           while: Eine while-Schleife mit Statusabfrage
           once: Eine if-Anweisung, die den Status prüft
-          each: Eine foreach-Anweisung, die alle Knoten auflistet
-          fixed: Eine feste Wartezeit von zehn Sekunden
+          count: Eine for-Schleife mit zehn Statusabfragen
+          delay: Eine feste Wartezeit von zehn Minuten
         why:
           while: Die Schleife wiederholt die Prüfung, solange der Rollenausgleich läuft.
           once: Eine if-Anweisung prüft ihre Bedingung nur einmal und wartet nicht.
-          each: Diese Schleife läuft einmal pro Knoten, unabhängig vom Status.
-          fixed: Dauert der Rollenausgleich länger, läuft das Skript zu früh weiter.
+          count: Die Schleife endet nach zehn Abfragen, auch wenn der Rollenausgleich noch läuft.
+          delay: Die Zeit reicht aus, doch nach einem kurzen Rollenausgleich würde das Skript unnötig warten.
 
-  - id: script-omits-a-step
+  - id: script-leaves-nodes-paused
     objective: server-plus.scripting
     cites: [WS-53, WS-56]
     handbook: drain
@@ -89,15 +89,15 @@ items:
       quorum: { kind: dynamic, witness: share }
       fileServers: [{ name: Files, owner: C }]
     steps: [{ pause: A }, { pause: B }, { wait: 1m }]
-    exhibit: { kind: command, node: C, run: [Get-ClusterNode] }
+    exhibit: { kind: clusterView }
     goal:
-      - { run: { line: Suspend-ClusterNode C -Drain -Wait, on: C } }
+      - { move: { group: Files, to: best } }
       - { wait: 1m }
       - { expect: { group: Files, owner: B, state: Online } }
     options:
-      - { id: resume, right: true, do: [{ run: { line: Resume-ClusterNode B, on: C } }] }
-      - { id: validate, do: [{ run: { line: Test-Cluster, on: C } }, { wait: 10m }] }
-      - { id: again, do: [{ reboot: B }, { wait: 10m }] }
+      - { id: resume, right: true, do: [{ resume: B }] }
+      - { id: service, do: [{ stopService: B }, { wait: 1m }, { startService: B }, { wait: 10m }] }
+      - { id: back, do: [{ move: { group: Files, to: B } }] }
       - { id: wait, do: [{ wait: 5m }] }
     text:
       en:
@@ -106,16 +106,16 @@ items:
           waits until it has rejoined. The first two passes succeed. In the third, no node accepts the roles.
 
           Which step is missing at the end of the loop?
-        exhibit: The nodes before the third pass
+        exhibit: Before the third pass, nodes A and B are paused. The Files role is online on node C.
         options:
           resume: Resume the updated node.
-          validate: Validate the whole cluster.
-          again: Restart the node again.
+          service: Restart its cluster service.
+          back: Move its roles back to it.
           wait: Wait five more minutes.
         why:
           resume: A node is still paused after its restart, and a paused node accepts no roles.
-          validate: Validation reports paused nodes, but does not change them.
-          again: A restart does not end the pause.
+          service: The pause is stored in the cluster configuration, so it outlasts a service restart.
+          back: A paused node accepts no roles, even if you move them manually.
           wait: A pause does not expire.
       de:
         question: >-
@@ -124,14 +124,15 @@ items:
           Knoten die Rollen.
 
           Welcher Schritt fehlt am Ende der Schleife?
-        exhibit: Die Knoten vor dem dritten Durchlauf
+        exhibit: Vor dem dritten Durchlauf sind A und B angehalten. Die Rolle Files ist auf Knoten C online.
         options:
-          resume: Den Knoten fortsetzen
-          validate: Den Cluster validieren
-          again: Den Knoten erneut starten
+          resume: Den aktualisierten Knoten fortsetzen
+          service: Den Clusterdienst neu starten
+          back: Die Rollen zurückverschieben
           wait: Fünf Minuten länger warten
         why:
           resume: Ein Knoten ist auch nach dem Neustart angehalten und übernimmt deshalb keine Rollen.
-          validate: Die Validierung meldet angehaltene Knoten, ändert aber nichts an ihnen.
-          again: Ein Neustart hebt das Anhalten nicht auf.
+          service: >-
+            Der Status ist in der Clusterkonfiguration gespeichert und übersteht einen Neustart des Dienstes.
+          back: Ein angehaltener Knoten übernimmt auch dann keine Rollen, wenn Sie sie manuell verschieben.
           wait: Das Anhalten endet nicht von selbst.

@@ -1,5 +1,5 @@
 items:
-  - id: raid-for-any-two-failures
+  - id: raid-for-two-simultaneous-failures
     objective: server-plus.storage
     point: raid-tolerance
     cites: [HW-2, HW-3, HW-17]
@@ -11,7 +11,7 @@ items:
         - { disk: 2, level: 5, drives: 3 }
         - { disk: 3, level: 6, drives: 4 }
         - { disk: 4, level: 1+0, drives: 4 }
-        - { disk: 5, level: 0, drives: 2 }
+        - { disk: 5, level: 1, drives: 2 }
       hotSpares: [72GB]
     steps:
       - { fault: { kind: part, part: ARRAY/bay1 } }
@@ -27,7 +27,7 @@ items:
       - { id: five, holds: [{ expect: { raid: 2, stateNot: Failed } }] }
       - { id: six, right: true, holds: [{ expect: { raid: 3, stateNot: Failed } }] }
       - { id: ten, holds: [{ expect: { raid: 4, stateNot: Failed } }] }
-      - { id: zero, holds: [{ expect: { raid: 5, stateNot: Failed } }] }
+      - { id: mirror, holds: [{ expect: { raid: 5, stateNot: Failed } }] }
     text:
       en:
         question: >-
@@ -40,7 +40,7 @@ items:
           five: RAID 5 with a hot spare
           six: RAID 6
           ten: RAID 10
-          zero: RAID 0
+          mirror: RAID 1 with two hot spares
         why:
           five: >-
             The spare protects nothing until its rebuild has finished, so two simultaneous failures can
@@ -48,7 +48,7 @@ items:
           six: >-
             Two independent parity blocks per stripe let the controller reconstruct any two drives.
           ten: RAID 10 survives two failures only if they are in different mirrored pairs.
-          zero: Striping has no redundancy. The first failure destroys the set.
+          mirror: If both mirrored drives fail together, there is nothing left to copy to the spares.
       de:
         question: >-
           Sie richten vier gleiche Laufwerke für einen Archivserver ein. Bis ein Techniker den abgelegenen
@@ -60,7 +60,7 @@ items:
           five: RAID 5 mit Hot-Spare
           six: RAID 6
           ten: RAID 10
-          zero: RAID 0
+          mirror: RAID 1 mit zwei Hot-Spares
         why:
           five: >-
             Das Hot-Spare schützt erst nach dem Rebuild. Zwei gleichzeitige Ausfälle können den Verbund daher
@@ -69,7 +69,9 @@ items:
             Mit zwei unabhängigen Paritätsblöcken je Stripe kann der Controller zwei beliebige Laufwerke
             rekonstruieren.
           ten: RAID 10 übersteht zwei Ausfälle nur, wenn sie verschiedene Spiegelpaare betreffen.
-          zero: Striping bietet keine Redundanz. Schon der erste Ausfall zerstört den Verbund.
+          mirror: >-
+            Fallen beide gespiegelten Laufwerke zugleich aus, fehlt die Quelle für den Rebuild auf die
+            Hot-Spares.
 
   - id: raid-usable-capacity
     kind: match
@@ -224,7 +226,7 @@ items:
       groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
       raid: [{ disk: Data, level: 5, drives: 4, size: 600GB }]
     steps: [{ fault: { kind: part, part: ARRAY/bay2 } }, { wait: 1m }]
-    exhibit: { kind: events, node: A, ids: [3120, 3111] }
+    exhibit: { kind: events, node: A, ids: [3120, 3111], date: weekday }
     goal: [{ within: { time: 2d, expect: { raid: Data, state: Ok } } }]
     options:
       - id: larger
@@ -294,7 +296,7 @@ items:
       raid: [{ disk: Data, level: 1, drives: 2, size: 600GB }]
       hotSpares: [300GB]
     steps: [{ fault: { kind: part, part: ARRAY/bay1 } }, { wait: 1h }]
-    exhibit: { kind: events, node: A, ids: [3120, 3111, 3112] }
+    exhibit: { kind: events, node: A, ids: [3120, 3111, 3112], date: weekday }
     goal: [{ within: { time: 2d, expect: { raid: Data, state: Ok } } }]
     options:
       - { id: replace, right: true, do: [{ takeOut: ARRAY/bay1 }, { fit: { part: ARRAY/bay1 } }] }
@@ -353,7 +355,7 @@ items:
       groups: [{ name: Files, owner: A, resources: [{ name: Data, type: Physical Disk }] }]
       raid: [{ disk: Data, level: 1+0, drives: 6, size: 600GB }]
     steps: [{ fault: { kind: part, part: ARRAY/bay3 } }, { wait: 1m }]
-    exhibit: { kind: events, node: A, ids: [3120, 3111] }
+    exhibit: { kind: events, node: A, ids: [3120, 3111], date: weekday }
     options:
       - id: different
         right: true
@@ -542,7 +544,7 @@ items:
           restart: >-
             Ein Neustart kann einen größeren Datenträger erkennen, ändert aber dessen Partitionen nicht.
 
-  - id: controller-swap-with-dead-path
+  - id: prepare-controller-replacement
     objective: server-plus.storage
     cites: [HW-21, HW-22]
     handbook: hardware-repair
@@ -562,7 +564,7 @@ items:
       - { id: force, do: [{ takeOut: A/hba1/cable }] }
       - id: reseat
         do: [{ takeOut: ARRAY/controllerB }, { fit: { part: ARRAY/controllerB, same: true } }]
-      - { id: mask, do: [{ mask: { disk: Data } }] }
+      - { id: restart, do: [{ reboot: A }, { wait: 10m }, { move: { group: Files, to: A } }] }
     text:
       en:
         question: >-
@@ -575,12 +577,12 @@ items:
           repair: Repair the connection of HBA 2, and then verify it.
           force: Unplug the cable of HBA 1 to force a path failover.
           reseat: Reseat controller B so that it takes over the disks.
-          mask: Remove the LUN masking from the server's disks.
+          restart: Restart the server so that it discovers its paths again.
         why:
           repair: A second controller helps only those servers that have a working path to it.
           force: There is no other working path, so the server loses its disks immediately.
           reseat: Controller B is healthy, but the server still cannot reach it.
-          mask: Masking controls permission and cannot make up for a broken cable.
+          restart: A restart interrupts the server, and the broken cable still leaves it with only one path.
       de:
         question: >-
           Ein Server verwendet Multipath-E/A. HBA 1 führt zu Controller A des Speichersystems, HBA 2 zu
@@ -593,14 +595,15 @@ items:
           repair: Die Verbindung von HBA 2 instand setzen und danach prüfen
           force: Das Kabel von HBA 1 ziehen, um den Pfadwechsel zu erzwingen
           reseat: Controller B neu einstecken, damit er die Datenträger übernimmt
-          mask: Die LUN-Maskierung für die Datenträger aufheben
+          restart: Den Server neu starten, damit er seine Pfade neu erkennt
         why:
           repair: >-
             Ein zweiter Controller nützt nur den Servern, die einen funktionierenden Pfad zu ihm haben.
           force: >-
             Es gibt keinen anderen funktionierenden Pfad. Der Server verliert sofort seine Datenträger.
           reseat: Controller B ist intakt, doch der Server erreicht ihn weiterhin nicht.
-          mask: Die Maskierung regelt Zugriffsrechte und gleicht kein defektes Kabel aus.
+          restart: >-
+            Der Neustart unterbricht den Betrieb, und wegen des defekten Kabels bleibt es bei einem Pfad.
 
   - id: risk-after-spare-rebuild
     kind: multiple
@@ -613,7 +616,7 @@ items:
       raid: [{ disk: Data, level: 5, drives: 4, size: 600GB }]
       hotSpares: [600GB]
     steps: [{ fault: { kind: part, part: ARRAY/bay2 } }, { wait: 2d }]
-    exhibit: { kind: events, node: A, ids: [3120, 3112, 3113] }
+    exhibit: { kind: events, node: A, ids: [3120, 3112, 3113], date: weekday }
     options:
       - id: survives
         right: true

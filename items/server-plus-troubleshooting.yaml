@@ -45,12 +45,12 @@ items:
           verify: Wiederholen Sie den fehlgeschlagenen Vorgang, und achten Sie auf Nebenwirkungen.
           record: Die Dokumentation ist erst vollständig, wenn der Erfolg feststeht.
 
-  - id: undo-ineffective-change
+  - id: change-one-thing-at-a-time
     objective: server-plus.troubleshooting
     point: troubleshooting-steps
     cites: [S-15]
     handbook: troubleshooting
-    options: [{ id: revert, right: true }, { id: keep }, { id: both }, { id: reinstall }]
+    options: [{ id: revert, right: true }, { id: keep }, { id: both }, { id: all }]
     text:
       en:
         question: >-
@@ -62,13 +62,14 @@ items:
           revert: Revert the setting, replace the cable, and retest.
           keep: Keep the new setting, replace the cable, and retest.
           both: Revert the setting, replace the cable and driver, and retest.
-          reinstall: Reinstall the operating system with its defaults, and retest.
+          all: Keep the new setting, replace the cable and driver, and retest.
         why:
           revert: >-
             Returning to the known state and changing one thing lets you attribute the result to that change.
           keep: The ineffective change remains and can cause problems of its own.
           both: If the fault disappears, you do not know which change fixed it.
-          reinstall: This changes many things simultaneously and destroys the evidence.
+          all: >-
+            This may remove the symptom soonest, but it leaves three changes and does not identify the cause.
       de:
         question: >-
           Ein Server verliert unter Last Netzwerkverbindungen. Sie vermuten eine Adaptereinstellung, den
@@ -81,14 +82,16 @@ items:
           revert: Die Einstellung zurücksetzen, das Kabel tauschen und erneut testen
           keep: Die neue Einstellung beibehalten, das Kabel tauschen und erneut testen
           both: Die Einstellung zurücksetzen, Kabel und Treiber tauschen und erneut testen
-          reinstall: Das Betriebssystem mit Standardwerten neu installieren und erneut testen
+          all: Die neue Einstellung beibehalten, Kabel und Treiber tauschen und erneut testen
         why:
           revert: >-
             Wenn Sie vom bekannten Zustand aus genau eine Sache ändern, lässt sich das Ergebnis dieser
             Änderung zuordnen.
           keep: Die wirkungslose Änderung bleibt bestehen und kann eigene Fehler verursachen.
           both: Verschwindet der Fehler, wissen Sie nicht, welche Änderung geholfen hat.
-          reinstall: Damit ändern Sie vieles zugleich und vernichten alle Spuren.
+          all: >-
+            Das Symptom verschwindet so vielleicht am schnellsten, doch es bleiben drei Änderungen und eine
+            ungeklärte Ursache.
 
   - id: gateway-outside-subnet
     objective: server-plus.troubleshooting
@@ -298,7 +301,7 @@ items:
           cable: Ein defektes Kabel ließe auch den Ping scheitern.
           address: Die Antwort zeigt, dass die Adressierung in beide Richtungen funktioniert.
 
-  - id: service-address-in-use
+  - id: resolve-service-address-conflict
     objective: server-plus.troubleshooting
     cites: [V-16]
     handbook: name-and-address
@@ -311,7 +314,7 @@ items:
       - { fault: { kind: duplicateAddress, resource: Address } }
       - { online: { group: Files } }
       - { wait: 20m }
-    exhibit: { kind: events, node: A, ids: [1049], last: 1 }
+    exhibit: { kind: events, node: A, ids: [1049], last: 1, date: weekday }
     goal:
       - { wait: 10m }
       - { online: { group: Files } }
@@ -320,7 +323,7 @@ items:
     options:
       - { id: device, right: true, do: [{ heal: { kind: duplicateAddress, resource: Address } }] }
       - { id: move, do: [{ move: { group: Files, to: best } }] }
-      - { id: dns, do: [{ run: ipconfig /flushdns }] }
+      - { id: arp, do: [{ run: { line: arp -d *, on: A } }, { run: { line: arp -d *, on: B } }] }
       - { id: restart, do: [{ reboot: A }] }
     text:
       en:
@@ -334,14 +337,14 @@ items:
         options:
           device: Find and reconfigure the other device.
           move: Move the service to the other node.
-          dns: Clear the DNS cache on node A.
+          arp: Clear the ARP cache on both cluster nodes.
           restart: Restart node A to release the address.
         why:
           device: >-
             The address looked free while the service was offline. The MAC address in the ARP table leads you
             to the device that took it.
           move: The address moves with the service, so the conflict occurs there too.
-          dns: The conflict concerns an IP address, not a name.
+          arp: The conflict is not a stale cache entry. The other device answers again at the next attempt.
           restart: Node A does not hold the address. Another device does.
       de:
         question: >-
@@ -354,14 +357,16 @@ items:
         options:
           device: Das andere Gerät suchen und umkonfigurieren
           move: Den Dienst auf den anderen Knoten verschieben
-          dns: Den DNS-Cache auf Knoten A leeren
+          arp: Den ARP-Cache auf beiden Knoten leeren
           restart: Knoten A neu starten, um die Adresse freizugeben
         why:
           device: >-
             Solange der Dienst offline war, schien die Adresse frei. Die MAC-Adresse in der ARP-Tabelle führt
             Sie zu dem Gerät, das sie belegt.
           move: Die Adresse wandert mit dem Dienst. Der Konflikt tritt dort ebenfalls auf.
-          dns: Der Konflikt betrifft eine IP-Adresse und keinen Namen.
+          arp: >-
+            Es liegt kein veralteter Cacheeintrag vor. Das andere Gerät antwortet beim nächsten Versuch
+            erneut.
           restart: Nicht Knoten A belegt die Adresse, sondern ein anderes Gerät.
 
   - id: service-starts-too-early

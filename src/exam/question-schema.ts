@@ -44,6 +44,12 @@ const exhibitSchema = z.discriminatedUnion('kind', [
       log: z.enum(['System', 'Application']).default('System'),
       ids: z.array(z.int()).min(1).optional(),
       last: z.int().min(1).max(8).default(4),
+      date: z
+        .literal('weekday')
+        .optional()
+        .describe(
+          'Shows the day of the week instead of the date, for a question that is set in no particular year.',
+        ),
     })
     .describe('The latest `last` entries of an event log, optionally limited to some event IDs.'),
   z

@@ -115,14 +115,15 @@ function renderTranscript({ node, run }: ExhibitOf<'command'>, context: RenderCo
   return ok(joinBlocks(typed.map(({ prompt, line, output }) => [`${prompt}${line}`, ...output])));
 }
 
-function renderEvents({ node, log, ids, last }: ExhibitOf<'events'>, context: RenderContext): Lines {
+function renderEvents(exhibit: ExhibitOf<'events'>, context: RenderContext): Lines {
+  const { node, log, ids, last } = exhibit;
   const { world } = context;
   const all = withLocalTimestamps(world, node, listWindowsEvents(world, node)).filter(
     (event) => event.log === log,
   );
   const matching = all.filter((event) => ids?.some((id) => hasEventId(event, id)) ?? true);
   if (matching.length > 0)
-    return ok(joinBlocks(matching.slice(-last).map((event) => formatEvent(event, node, context))));
+    return ok(joinBlocks(matching.slice(-last).map((event) => formatEvent(event, exhibit, context))));
   const logged = [...new Set(all.map(({ eventId }) => eventId))].join(', ') || 'none';
   return err(
     `The ${log} log on ${node} has no matching event. Change "ids", "log" or "node". Logged IDs: ${logged}.`,
@@ -132,16 +133,18 @@ function renderEvents({ node, log, ids, last }: ExhibitOf<'events'>, context: Re
 /** Formats an event as the Copy button in Event Properties does, without the fields that are always empty. */
 function formatEvent(
   event: WindowsEvent,
-  node: string,
+  { node, date }: ExhibitOf<'events'>,
   { world, language, translate }: RenderContext,
 ): readonly string[] {
   const viewerText = (key: string, params = {}) => translate(`consoles-windows:viewer.${key}`, params);
   const time = toCalendarDate(world.startsAtMs + event.at);
+  const dateFormat: Intl.DateTimeFormatOptions =
+    date === 'weekday' ? { weekday: 'long' } : { dateStyle: 'short' };
   const fields = Object.entries({
     type: formatWindowsEventLevel(event.level, translate),
     source: event.source,
     event: event.eventId,
-    date: new Intl.DateTimeFormat(language, { dateStyle: 'short', timeZone: 'UTC' }).format(time),
+    date: new Intl.DateTimeFormat(language, { ...dateFormat, timeZone: 'UTC' }).format(time),
     time: time.toISOString().slice(11, 19),
     computer: node,
   });
