@@ -5,6 +5,8 @@ import { enterCorrectAnswer, findDisplayedQuestion } from '../support/question-p
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
+const SHORT_WINDOW = 480;
+
 it('practice questions are answered by keyboard, explained and scheduled for review', async () => {
   const page = await sharedGamePage('#/course');
   await page.getByRole('link', { name: 'Practice', exact: true }).click();
@@ -14,6 +16,8 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
   await all.getByText('0 due').waitFor();
   await all.getByRole('button').press('Enter');
   await enterCorrectAnswer(page, await findDisplayedQuestion(page, readQuestionBank().items));
+  const viewport = page.viewportSize() ?? expect.fail();
+  await page.setViewportSize({ ...viewport, height: SHORT_WINDOW });
   await page.getByRole('button', { name: 'Check answer', exact: true }).press('Enter');
   const next = page.getByRole('button', { name: 'Next question' });
   await next.waitFor();
@@ -21,6 +25,13 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
     .getByRole('status')
     .getByText(/^Your answer is (correct|incorrect)/)
     .waitFor();
+  // The result and the button below it stay in view after the sources have loaded.
+  await page.getByText('Supporting facts and all sources').waitFor();
+  const findBottom = () => next.evaluate((button) => button.getBoundingClientRect().bottom);
+  await expect.poll(findBottom).toBeLessThanOrEqual(SHORT_WINDOW);
+  const result = await page.getByText(/^Your answer is/).boundingBox();
+  expect(result?.y).toBeGreaterThanOrEqual(0);
+  await page.setViewportSize(viewport);
   expect(await findScreenProblems(page, 'an answer')).toEqual([]);
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Check answer', exact: true }).waitFor();

@@ -33,6 +33,16 @@ export function QuestionForm(props: QuestionFormProps) {
     if (!isGraded) window.scrollTo(0, 0);
     (isGraded ? submitButton : heading).current?.focus();
   }, [isGraded]);
+  // The sources load after grading, and would push the result and the focused button out of the window.
+  useEffect(() => {
+    const button = submitButton.current;
+    if (!isGraded || button?.form == null) return;
+    const observer = new ResizeObserver(() => {
+      if (document.activeElement === button) button.scrollIntoView({ block: 'nearest' });
+    });
+    observer.observe(button.form);
+    return () => observer.disconnect();
+  }, [isGraded]);
   return (
     <Card as={Form} className="practice-question" onSubmit={props.onSubmit}>
       <ErrorBoundary name={props.name}>
