@@ -371,7 +371,7 @@ const generalRules = [
     {
       couldNotResolve: true,
       pathNot:
-        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/handbook-pages|levels|level-files|parallel-forms|performance-tasks|rooms)$',
+        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/practice-pages|levels|level-files|parallel-forms|performance-tasks|rooms)$',
     },
   ),
 ];

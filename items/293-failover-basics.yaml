@@ -212,3 +212,112 @@ items:
           failover: So viel kostet ein Failover von zwei Minuten. Der Mailserver musste nicht wechseln.
           half: Die Knoten teilen sich die Benutzer nicht. Der aktive Knoten bedient alle.
           whole: Das wäre eine Stunde ohne E-Mail für alle, als wäre der einzige Server ausgefallen.
+
+  - id: 293-mail-after-node-loss
+    objective: 70-293.plan-clusters
+    point: data-on-shared-disks
+    cites: [E-4, E-49]
+    handbook: cluster
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
+    steps: [{ fault: { kind: power, node: A } }, { wait: 10m }]
+    options:
+      - id: all
+        right: true
+        holds:
+          - { expect: { store: { evs: EVS1 }, mail: all } }
+          - { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+      - { id: backup, holds: [{ expect: { store: { evs: EVS1 }, mail: partLost } }] }
+      - { id: recent, holds: [{ expect: { store: { evs: EVS1 }, mail: partLost } }] }
+      - { id: repair, holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }] }
+    text:
+      en:
+        question: >-
+          The mail server EVS1 ran on node A of a two-node cluster with shared disks. Ten minutes ago, node A
+          failed without warning. Node B and the shared disks are healthy, and the last backup ran at
+          midnight.
+
+          You need to tell the users about the state of their mailboxes. What should you announce?
+        options:
+          all: All their messages are available again.
+          backup: Messages since midnight are lost.
+          recent: Messages that were not yet copied to B are lost.
+          repair: Their messages will be available when A is repaired.
+        why:
+          all: Node B has taken over the shared disks, which hold every message that EVS1 had accepted.
+          backup: A failover does not restore a backup. Node B opens the databases that node A was using.
+          recent: The nodes do not copy mail to each other. There is only one copy, on the shared disks.
+          repair: The mail is not stored on node A, so node B can provide it without that node.
+      de:
+        question: >-
+          Der Mailserver EVS1 lief auf Knoten A eines Clusters mit zwei Knoten und gemeinsamen Datenträgern.
+          Vor zehn Minuten ist Knoten A plötzlich ausgefallen. Knoten B und die Datenträger sind intakt, die
+          letzte Sicherung lief um Mitternacht.
+
+          Sie müssen die Benutzer über den Zustand ihrer Postfächer informieren. Was teilen Sie ihnen mit?
+        options:
+          all: Alle Nachrichten stehen wieder zur Verfügung.
+          backup: Nachrichten seit Mitternacht sind verloren.
+          recent: Noch nicht auf B kopierte Nachrichten sind verloren.
+          repair: Die Nachrichten sind nach der Reparatur von A wieder verfügbar.
+        why:
+          all: >-
+            Knoten B hat die gemeinsamen Datenträger übernommen. Dort liegt jede Nachricht, die EVS1
+            angenommen hat.
+          backup: >-
+            Beim Failover wird keine Sicherung eingespielt. Knoten B öffnet dieselben Datenbanken wie zuvor
+            Knoten A.
+          recent: >-
+            Die Knoten kopieren keine E-Mails. Es gibt nur einen Datenbestand, und der liegt auf den
+            gemeinsamen Datenträgern.
+          repair: Die E-Mails liegen nicht auf Knoten A. Knoten B kann sie daher allein bereitstellen.
+
+  - id: 293-active-node-downtime
+    objective: 70-293.plan-clusters
+    point: failover-downtime
+    cites: [G-30, F-7, F-51]
+    handbook: cluster
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 600 }] }
+    steps: [{ fault: { kind: power, node: A } }, { wait: 1h }]
+    options:
+      - { id: none, holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, is: 0 } }] }
+      - id: failover
+        right: true
+        holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 600, atMost: 2400 } }]
+      - { id: half, holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 12000, atMost: 24000 } }] }
+      - { id: repair, holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 30000 } }] }
+    text:
+      en:
+        question: >-
+          A mail server with 600 users runs on node A of a two-node active/passive cluster. Both nodes are
+          healthy. If node A loses power, a technician needs an hour to start it again.
+
+          You need to estimate only the downtime that users would experience. Which figure should you use?
+        options:
+          none: No user-minutes at all
+          failover: About 1,200 user-minutes
+          half: About 18,000 user-minutes
+          repair: About 36,000 user-minutes
+        why:
+          none: A failover is not instantaneous. Node B must detect the failure and start the mail services.
+          failover: All 600 users wait for the failover, which takes about two minutes.
+          half: This assumes that each node serves half the users. After the failover, B serves all of them.
+          repair: This would be the downtime without a cluster. Users do not have to wait for the technician.
+      de:
+        question: >-
+          Ein Mailserver mit 600 Benutzern läuft auf Knoten A eines Aktiv/Passiv-Clusters mit zwei intakten
+          Knoten. Fällt auf Knoten A der Strom aus, braucht ein Techniker eine Stunde, um ihn wieder zu
+          starten.
+
+          Sie müssen abschätzen, welche Ausfallzeit die Benutzer dabei hätten. Welchen Wert setzen Sie an?
+        options:
+          none: Keine Benutzerminuten
+          failover: Etwa 1.200 Benutzerminuten
+          half: Etwa 18.000 Benutzerminuten
+          repair: Etwa 36.000 Benutzerminuten
+        why:
+          none: Ein Failover braucht Zeit. Knoten B muss den Ausfall erkennen und die Maildienste starten.
+          failover: Alle 600 Benutzer warten auf das Failover, das etwa zwei Minuten dauert.
+          half: >-
+            Das setzt voraus, dass jeder Knoten die Hälfte der Benutzer bedient. Nach dem Failover bedient B
+            aber alle.
+          repair: Das wäre die Ausfallzeit ohne Cluster. Die Benutzer müssen nicht auf den Techniker warten.

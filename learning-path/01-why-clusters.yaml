@@ -5,6 +5,7 @@ summary:
 track: exchange
 labs: [00-first-five-minutes]
 handbook: [cluster, failover]
+practice: [cluster, failover]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
@@ -176,18 +177,21 @@ check:
           text:
             en: It is unavailable until someone starts a node.
             de: EVS1 fällt aus, bis jemand einen Knoten startet.
-        - id: disks
-          holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, is: 0 } }]
+        - id: repair
+          holds:
+            - { powerOn: NODE2 }
+            - { wait: 20m }
+            - { expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }
           text:
-            en: It keeps running on the shared disks.
-            de: EVS1 läuft auf den gemeinsamen Datenträgern weiter.
+            en: It is unavailable until NODE1 is repaired.
+            de: EVS1 fällt aus, bis NODE1 repariert ist.
       explanation:
         en: >-
-          Only a running node can detect a failure and take over. The shared disks store the mail, but they
-          cannot run services.
+          Only a running node can detect a failure and take over. The mail is on the shared disks, so
+          NODE2 can host EVS1 without NODE1 as soon as someone starts it.
         de: >-
-          Nur ein laufender Knoten kann einen Ausfall erkennen und übernehmen. Die gemeinsamen Datenträger
-          speichern die E-Mails, führen aber keine Dienste aus.
+          Nur ein laufender Knoten kann einen Ausfall erkennen und übernehmen. Die E-Mails liegen auf den
+          gemeinsamen Datenträgern. Sobald jemand NODE2 startet, läuft EVS1 dort auch ohne NODE1.
 
   - id: user-minutes
     taughtBy: downtime

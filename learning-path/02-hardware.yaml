@@ -6,6 +6,7 @@ track: exchange
 labs: [51-cable-the-cluster, 61-replace-a-drive]
 optionalLabs: [61-replace-a-drive]
 handbook: [hardware, hardware-repair, requirements-networks, requirements-storage]
+practice: [hardware, hardware-repair, racks]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

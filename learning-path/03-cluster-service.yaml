@@ -5,6 +5,7 @@ summary:
 track: exchange
 labs: [52-prepare-the-nodes, 53-create-the-cluster]
 handbook: [cluster-service, group, dependency, building]
+practice: [group, cluster-group, resource, dependency, building, requirements-networks, requirements-storage]
 given:
   nodes: [NODE1, NODE2]
   groups:
@@ -229,9 +230,12 @@ check:
           NODE2. Welcher Knoten kann den Datenträger danach verwenden?
       steps: [{ move: { group: Files, to: NODE2 } }, { wait: 2m }]
       options:
-        - id: first
-          holds: [{ expect: { volume: { resource: Disk }, heldBy: [NODE1] } }]
-          text: { en: Only NODE1, de: Nur NODE1 }
+        - id: read
+          holds:
+            - { expect: { volume: { resource: Disk }, heldBy: [NODE1, NODE2] } }
+          text:
+            en: Both, but NODE1 can only read
+            de: Beide, NODE1 aber nur lesend
         - id: second
           right: true
           holds: [{ expect: { volume: { resource: Disk }, heldBy: [NODE2] } }]

@@ -7,6 +7,16 @@ summary:
 track: exchange
 labs: [54-install-exchange, 04-first-virtual-server, 01-first-cluster]
 handbook: [evs, evs-resources, evs-checks, restart]
+practice:
+  - virtual-server
+  - evs
+  - evs-resources
+  - evs-checks
+  - restart
+  - resource-monitor
+  - msdtc
+  - before-exchange
+  - not-clustered
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

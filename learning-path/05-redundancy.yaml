@@ -5,6 +5,7 @@ summary:
 track: exchange
 labs: [02-two-of-everything, 03-one-road-too-few, 06-somebody-elses-cluster]
 handbook: [heartbeat, networks, best-practice]
+practice: [networks, network-partitioned, arbitration]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

@@ -10,6 +10,7 @@ labs:
   - 25-the-one-that-stays
   - 13-majority-over-two-sites
 handbook: [quorum, arbitration, majority, rescue]
+practice: [quorum, arbitration, single-quorum, majority, rescue]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

@@ -12,6 +12,14 @@ labs:
   - 11-the-last-one-out
   - 24-one-node-at-a-time
 handbook: [requirements, before-exchange, node-states, rolling-upgrade]
+practice:
+  - requirements
+  - requirements-storage
+  - before-exchange
+  - building
+  - node-states
+  - cluster-exe
+  - rolling-upgrade
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

@@ -11,6 +11,7 @@ labs:
   - 22-the-dice-decide
   - 17-two-at-work
 handbook: [owners, anti-affinity, failback, modes, active-active]
+practice: [owners, anti-affinity, failback, modes, active-active, evs-limits]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

@@ -5,6 +5,16 @@ summary:
 track: exchange
 labs: [19-four-ways-in, 20-glass-doors]
 handbook: [front-end, balancing, cluster-or-balancing, affinity]
+practice:
+  - evs-settings
+  - front-end
+  - balancing
+  - cluster-or-balancing
+  - nlb-setup
+  - filtering
+  - host-priority
+  - convergence
+  - affinity
 given:
   nodes: [NODE1, NODE2]
   evs: [{ name: EVS1, owner: NODE1 }]

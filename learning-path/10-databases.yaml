@@ -12,6 +12,17 @@ labs:
   - 18-back-from-the-floppy
   - 46-roll-out-service-pack
 handbook: [storage-groups, transaction-logs, store-backup, recovery-storage-group, asr]
+practice:
+  - storage-groups
+  - extending-volumes
+  - transaction-logs
+  - store-backup
+  - store-restore
+  - recovery-storage-group
+  - backup
+  - backup-methods
+  - asr
+  - service-packs
 given:
   servicePack: 1
   nodes: [NODE1, NODE2]

@@ -26,6 +26,16 @@ optionalLabs:
   - 66-overnight-work
   - 67-unfinished-changes
 handbook: [troubleshooting, events, cluster-log]
+practice:
+  - troubleshooting
+  - events
+  - resource-states
+  - network-troubleshooting
+  - network-partitioned
+  - node-does-not-join
+  - group-does-not-come-online
+  - name-and-address
+  - service-account
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

@@ -15,6 +15,20 @@ labs:
   - 45-corrupt-database
   - 48-shared-disk
 handbook: [mailboxes-unavailable, directory, dirty-volumes, database-repair]
+practice:
+  - mailboxes-unavailable
+  - group-states
+  - web-access-fails
+  - nlb-switches
+  - host-headers
+  - directory
+  - directory-access
+  - computer-objects
+  - group-policy
+  - log-drive
+  - dirty-volumes
+  - disk-signatures
+  - database-repair
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:

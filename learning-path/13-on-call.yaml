@@ -14,6 +14,7 @@ labs:
   - 49-on-call-shift
 optionalLabs: [75-one-technician]
 handbook: [failover-limits, unsafe-actions, then-and-now]
+practice: [failover-limits, restart, events, dns-and-wins, node-software]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
@@ -180,32 +181,40 @@ check:
       cites: [F-7, P-20]
       text:
         en: >-
-          NODE1 failed on Friday, and you postponed the repair because email was working. On Saturday, NODE2
-          fails too. What happens?
+          NODE1 failed on Friday, and you postponed the repair because email was working. On Saturday, you
+          restart NODE2 to install an update. What do users notice?
         de: >-
           NODE1 ist am Freitag ausgefallen, und Sie haben die Reparatur verschoben, weil E-Mail funktionierte.
-          Am Samstag fällt auch NODE2 aus. Was geschieht?
-      steps: [{ fault: { kind: power, node: NODE2 } }, { wait: 5m }]
+          Am Samstag starten Sie NODE2 für ein Update neu. Was bemerken die Benutzer?
+      steps: [{ reboot: NODE2 }, { wait: 20m }]
       options:
-        - id: back
-          holds: [{ expect: { group: EVS1, owner: NODE1, state: Online } }]
-          text: { en: EVS1 fails back to NODE1., de: EVS1 kehrt auf NODE1 zurück. }
-        - id: disks
-          holds: [{ expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }]
+        - id: nothing
+          holds:
+            - { expect: { lostUserMinutes: { evs: EVS1 }, atMost: 1500 } }
           text:
-            en: Outlook reads mail from the shared disks.
-            de: Outlook liest die E-Mails von den gemeinsamen Datenträgern.
+            en: Nothing, because the restart is planned
+            de: Nichts, weil der Neustart geplant ist
+        - id: repair
+          holds:
+            - { expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }
+          text:
+            en: An outage until NODE1 is repaired
+            de: Einen Ausfall, bis NODE1 repariert ist
         - id: down
           right: true
-          holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
+          holds:
+            - { expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1501 } }
+            - { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
           text:
-            en: EVS1 is down until you fix a node.
-            de: EVS1 fällt aus, bis Sie einen Knoten reparieren.
+            en: An outage until NODE2 is running again
+            de: Einen Ausfall, bis NODE2 wieder läuft
       explanation:
-        en: A failover uses up the spare. An incident is not over until you have restored redundancy.
+        en: >-
+          A failover uses up the spare, so even a planned restart now causes an outage. An incident is not
+          over until you have restored redundancy.
         de: >-
-          Ein Failover braucht die Reserve auf. Ein Vorfall ist erst erledigt, wenn Sie die Redundanz
-          wiederhergestellt haben.
+          Ein Failover braucht die Reserve auf, daher führt nun selbst ein geplanter Neustart zum Ausfall. Ein
+          Vorfall ist erst erledigt, wenn Sie die Redundanz wiederhergestellt haben.
 
   - id: in-progress
     taughtBy: alerts

@@ -13,6 +13,7 @@ labs:
   - 59-design-inherited-cluster
   - 60-design-for-maintenance
 handbook: [designs, hardware, best-practice]
+practice: [designs, hardware, failover, recovery-objectives]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
@@ -158,8 +159,11 @@ check:
           holds: [{ expect: { group: EVS1, owner: NODE3, state: Online } }]
           text: { en: It fails over to the new node., de: Der neue Knoten übernimmt EVS1. }
         - id: stays
-          holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, is: 0 } }]
-          text: { en: It keeps running on NODE1., de: EVS1 läuft auf NODE1 weiter. }
+          holds:
+            - { expect: { lostUserMinutes: { evs: EVS1 }, is: 0 } }
+          text:
+            en: It runs from NODE1's cache until the next failover.
+            de: EVS1 läuft bis zum nächsten Failover aus dem Cache weiter.
         - id: down
           right: true
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
@@ -220,13 +224,18 @@ check:
         - id: down
           right: true
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
-          text: { en: It stays offline., de: EVS1 bleibt offline. }
+          text: { en: It cannot run on any node., de: EVS1 kann auf keinem Knoten laufen. }
         - id: moves
           holds: [{ expect: { group: EVS1, owner: NODE2, state: Online } }]
           text: { en: It fails over to NODE2., de: NODE2 übernimmt EVS1. }
-        - id: starts
-          holds: [{ expect: { group: EVS1, owner: NODE3, state: Online } }]
-          text: { en: NODE3 starts and takes it over., de: NODE3 startet und übernimmt EVS1. }
+        - id: manual
+          holds:
+            - { online: { group: EVS1 } }
+            - { wait: 10m }
+            - { expect: { group: EVS1, owner: NODE2, state: Online } }
+          text:
+            en: It waits for you to bring it online on NODE2.
+            de: Sie müssen EVS1 auf NODE2 online schalten.
       explanation:
         en: >-
           One node out of three is not a majority, so the cluster stops. A design that survives any single

@@ -16,6 +16,7 @@ labs:
   - 73-quarantined-node
 optionalLabs: [74-patch-script]
 handbook: [dynamic-quorum, witnesses, forced-quorum, drain, quarantine, validation, powershell]
+practice: [dynamic-quorum, witnesses, drain]
 given:
   nodes: [NODE1, NODE2]
   quorum: { kind: dynamic, witness: share }

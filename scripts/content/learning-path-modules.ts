@@ -44,12 +44,12 @@ export function compileLearningPath(modules: readonly LearningModule[]): Modules
     introductionMinutes: estimateIntroductionMinutes(module),
     checkLength: module.check.length,
   }));
-  const pages = Object.fromEntries(modules.map(({ id, handbook }) => [id, handbook]));
+  const pages = Object.fromEntries(modules.map(({ id, practice }) => [id, practice]));
   const path = lazyModules(
     'virtual:learning-path',
     'loadModule',
     modules.map((module) => [module.id, module]),
     [exportJson('moduleIndex', index), exportJson('coreCourse', readCoreCourse(modules))],
   );
-  return { ...path, 'virtual:learning-path/handbook-pages': exportJson('handbookPagesByModule', pages) };
+  return { ...path, 'virtual:learning-path/practice-pages': exportJson('practicePagesByModule', pages) };
 }

@@ -91,6 +91,10 @@ export const learningModuleSchema = z.strictObject({
     .optional()
     .describe('Marks a module that needs no other, and without which the course is complete.'),
   handbook: z.array(name).min(1).describe('The IDs of the handbook pages to read next.'),
+  practice: z
+    .array(name)
+    .min(1)
+    .describe("The IDs of the handbook pages whose questions make up the module's practice and quizzes."),
   given: given.describe('The cluster that the screens show, as in a test scenario.'),
   introduction: z.array(introductionScreenSchema).min(1).describe('The screens that precede the labs.'),
   check: z.array(checkScreenSchema).min(3).max(5).describe('The screens that follow the labs.'),

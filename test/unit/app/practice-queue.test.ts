@@ -18,6 +18,9 @@ it.each([
   ['quorum', 'single-quorum', true],
   ['cluster-service', 'dependency', true],
   ['quorum', 'nlb-setup', false],
+  ['quorum', 'virtual-server', false],
+  ['exchange', 'virtual-server', true],
+  ['cluster-service', 'msdtc', false],
 ])('practices in module %s the questions about the page %s: %s', (moduleId, page, isIncluded) => {
   const included = listOnPage(page).map((id) => listNew(moduleId).includes(id));
   expect(new Set(included)).toEqual(new Set([isIncluded]));

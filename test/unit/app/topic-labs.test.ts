@@ -1,6 +1,5 @@
 import { objectivesByLevel, stock } from 'virtual:items';
 import { expect, it } from 'vitest';
-import { listModuleQuestions } from '../../../src/app/classroom/instructor/course/module-questions.ts';
 import { handbookPages } from '../../../src/app/handbook/pages.ts';
 import { recordAnswerEvent } from '../../../src/app/platform/progress/answer-history.ts';
 import { levelsInTeachingOrder as levels } from '../../../src/app/platform/progress/course-order.ts';
@@ -76,8 +75,4 @@ it.each([
   expect(findLabForQuestion(createQuestion('q', objective, { reference: { handbook, facts: [] } }))).toBe(
     lab,
   );
-});
-
-it('the first module has enough questions for a five-question quiz', () => {
-  expect(listModuleQuestions('why-clusters').length).toBeGreaterThanOrEqual(5);
 });

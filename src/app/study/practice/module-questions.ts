@@ -1,9 +1,7 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
-import { handbookPagesByModule } from 'virtual:learning-path/handbook-pages';
+import { practicePagesByModule } from 'virtual:learning-path/practice-pages';
 import type { ExamQuestion } from '#exam';
-import { findLabForQuestion } from '../../platform/progress/topic-labs.ts';
 
-/** Whether one of a module's labs or handbook pages teaches a question's topic. */
-export const isTaughtInModule = (item: ExamQuestion, { id, labs }: ModuleIndexEntry): boolean =>
-  labs.includes(findLabForQuestion(item) ?? '') ||
-  handbookPagesByModule[id]?.includes(item.reference?.handbook ?? '') === true;
+/** Whether a module lists a question's handbook page under `practice`. */
+export const isTaughtInModule = (item: ExamQuestion, { id }: ModuleIndexEntry): boolean =>
+  practicePagesByModule[id]?.includes(item.reference?.handbook ?? '') === true;
