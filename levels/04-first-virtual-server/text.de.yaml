@@ -91,8 +91,8 @@ lessons:
   - Die Abhängigkeiten bestimmen, in welcher Reihenfolge Ressourcen erstellt und online geschaltet werden.
   - >-
     Ausbleibende Taktsignale verraten einen hängenden Knoten in Sekunden, auch wenn er scheinbar noch läuft.
-    Ressourcen haben eigene Prüfungen: das einfache LooksAlive und das gründliche IsAlive. Exchange verwendet
-    nur IsAlive.
+    Ein solcher Knoten lässt sich nicht herunterfahren. Schalten Sie ihn hart aus, sobald seine Gruppen
+    anderswo laufen.
   - >-
     Beim Erstellen der Systemaufsicht legt Exchange den Informationsspeicher und die Protokollressourcen
     automatisch an. Die Abhängigkeiten dieser Ressourcen sind bei allen virtuellen Exchange-Servern gleich.

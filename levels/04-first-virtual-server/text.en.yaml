@@ -49,7 +49,7 @@ objectives:
           Group. For the data directory, enter S:\Exchsrvr.
         - To start the new Exchange resources, bring the group online again.
   survive:
-    title: Fail over when {hit:node-hangs|a node} stops responding
+    title: Watch the failover when {hit:node-hangs|a node} stops responding
     hints:
       - >-
         When heartbeats from the active node stop, the passive node takes over. Watch the EVS1 group during
@@ -79,8 +79,8 @@ lessons:
     Dependencies determine both the order in which you create resources and the order in which they come
     online.
   - >-
-    Heartbeats reveal an unresponsive node within seconds, even though it appears to be running. Resources
-    have their own health checks: the basic LooksAlive and the detailed IsAlive. Exchange uses only IsAlive.
+    Heartbeats reveal an unresponsive node within seconds, even though it appears to be running. Such a node
+    cannot shut down cleanly, so force it off once its groups run elsewhere.
   - >-
     When you create the System Attendant, Exchange adds the Information Store and protocol resources
     automatically. These resources have the same dependencies in every Exchange Virtual Server.

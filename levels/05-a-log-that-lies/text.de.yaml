@@ -11,8 +11,8 @@ briefing:
     Unter Start > Verwaltung finden Sie auf jedem Knoten die Ereignisanzeige und die Dienste, in deren
     Eigenschaften Sie Startparameter eingeben können.
   - >-
-    Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
-    ab Beginn des Levels erfasst.
+    Hinweise: Eine Sicherung des Quorumdatenträgers gibt es nicht. Arbeiten Sie zügig, denn die 300 Benutzer
+    der Frühschicht warten bereits. Die Ausfallzeit wird ab Beginn des Levels erfasst.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q, auf ARRAY1" }

@@ -8,11 +8,12 @@ briefing:
     nodes are still off. Turning
     on the nodes will not be enough to start the cluster.
   - >-
-    Task: Restore mailbox access, and then make sure that the second node rejoins the cluster. On a node, Start
-    > Administrative Tools has Event Viewer, and Services, where a service’s properties accept start parameters.
+    Task: Restore mailbox access, and then make sure that the second node rejoins the cluster. On a node,
+    Start > Administrative Tools has Event Viewer, and Services, where a service’s properties accept start
+    parameters.
   - >-
-    Advice: Work quickly, because the 300 users on the early shift are already waiting. Downtime is counted
-    from the start of the level.
+    Advice: There is no backup of the quorum disk. Work quickly, because the 300 users on the early shift are
+    already waiting. Downtime is counted from the start of the level.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q, on ARRAY1" }

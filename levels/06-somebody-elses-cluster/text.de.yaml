@@ -12,7 +12,8 @@ briefing:
     Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler.
   - >-
     Hinweise: Am Nachmittag fällt ein Knoten aus. Bis dahin muss der andere Knoten für das Failover bereit
-    sein.
+    sein. Eine Gruppe kann nur auf einen Knoten wechseln, den alle ihre Ressourcen als möglichen Besitzer
+    führen.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, auf NODE1, Datenträger S" }

@@ -11,7 +11,8 @@ briefing:
   - >-
     Task: Inspect the cabling and the configuration, and fix all six errors.
   - >-
-    Advice: One node will fail this afternoon, and the other must be ready to take over.
+    Advice: One node will fail this afternoon, and the other must be ready to take over. A group can move only
+    to a node that all of its resources list as a possible owner.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, on NODE1, disk S" }

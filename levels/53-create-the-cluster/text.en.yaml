@@ -43,7 +43,7 @@ objectives:
         and addresses”.
       mistakes:
         fat32:
-          clue: The cluster could not use drive Q as its quorum disk.
+          clue: As it is formatted now, drive Q cannot be a quorum disk.
           summary: Your colleague formatted the quorum disk with FAT32. A cluster can use only NTFS volumes.
           fix:
             - In Disk Management on NODE1, right-click disk 1 and select “Format”.

@@ -58,7 +58,7 @@ objectives:
           fix:
             - In Cluster Administrator, right-click MSDTC and select “Bring Online”.
         paused:
-          clue: The Cluster Group could not move to NODE1.
+          clue: NODE1 would not accept the Cluster Group.
           summary: >-
             Your colleague paused NODE1 so that no group would move during Setup, and did not resume it. A
             paused node accepts no groups.

@@ -50,6 +50,8 @@ export type Symptom =
   | { readonly kind: 'missing'; readonly part: MissingPart }
   /** A cable occupies a port from which the solution's cable leads to `wanted`. */
   | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
+  /** The trainee has created one of the solution's resources incorrectly. */
+  | { readonly kind: 'wrongGroup' | 'wrongType'; readonly resource: string }
   /** A year's announced change, a colleague's proposal or the report of a cause is open. */
   | { readonly kind: 'change' | 'proposal' | 'report' }
   /** The colleague has the virtual servers offline, or offers to roll back a change that has failed. */
@@ -98,10 +100,14 @@ export function findStepSymptom({
   purpose,
 }: Pick<PlannedStep, 'command' | 'purpose'>): Symptom | null {
   if (purpose.kind === 'repair') return toSymptom(purpose.problem);
-  return purpose.kind === 'prepare' &&
-    command.type === 'disconnectCable' &&
-    purpose.next.type === 'connectCable'
-    ? { kind: 'misplaced', port: command.port, wanted: purpose.next.to }
+  if (purpose.kind !== 'prepare') return null;
+  const { next } = purpose;
+  if (next.type === 'createResource') {
+    const kind = command.type === 'changeResourceGroup' ? 'wrongGroup' : 'wrongType';
+    return { kind, resource: next.resource };
+  }
+  return command.type === 'disconnectCable' && next.type === 'connectCable'
+    ? { kind: 'misplaced', port: command.port, wanted: next.to }
     : null;
 }
 

@@ -19,6 +19,7 @@ import { listDamage } from '../repairs/problems.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import { adaptCommand } from './adapt-command.ts';
 import { listMetObjectives } from './milestones.ts';
+import { correctResource } from './misplaced-resources.ts';
 import { findDueTime, holdsUp, isStepDone, listOwnNames, type RunStep, resolveStep } from './open-steps.ts';
 import type { Obstacle, Purpose } from './plan-types.ts';
 import { isAtRest } from './rest.ts';
@@ -160,6 +161,7 @@ class RoutePlayer {
         return !isDone(copy.world);
       });
     if (isDone(trial.world)) return;
+    if (!isReady(trial)) this.correctResources(step);
     this.prepare(step);
     const isPrepared =
       isReady(trial) ||
@@ -192,6 +194,18 @@ class RoutePlayer {
       return isDone(copy.world) || works(copy);
     };
     if (!trial.attempt(works) && !trial.attempt(worksLater)) trial.give(command, purpose);
+  }
+
+  /** Corrects the resources that this step and the earlier ones create, because a later step can depend on them. */
+  private correctResources(step: RunStep): void {
+    const { trial, solution } = this;
+    for (const earlier of solution.slice(0, solution.indexOf(step) + 1)) {
+      const next = this.toCommand(trial.world, earlier);
+      for (const command of next.type === 'createResource' ? correctResource(trial.world, next) : []) {
+        trial.give(command, { kind: 'prepare', next });
+        trial.waitForRest('cluster');
+      }
+    }
   }
 
   /** Unplugs a cable that is in the way of a step, reverts a dynamic disk, or turns off a device that must be off. */

@@ -3,6 +3,7 @@ import {
   type CommandOf,
   type FixableWeakness,
   getRemedyCommands,
+  type NodeId,
   type Weakness,
   type WeaknessId,
   type World,
@@ -101,13 +102,17 @@ const dependOnDisks: Repair = (world, resource) => {
   );
 };
 
+/** The node with the most groups stops last and starts first, so that its users are interrupted only once. */
 const restartNormally: Repair = (world) => {
-  const nodes = listClusterNodes(world).map(({ name }) => name);
+  const countGroups = (node: NodeId) => rows(world, 'group').filter(({ owner }) => owner === node).length;
+  const nodes = listClusterNodes(world)
+    .toSorted((a, b) => countGroups(b.id) - countGroups(a.id))
+    .map(({ name }) => name);
   // A cluster that was started with `/fixquorum` has not rebuilt its log (Q-41, Q-43).
   const switches = world.cluster?.quorumLog.state === 'good' ? {} : { switches: '/resetquorumlog' };
   return issue(
     world,
-    ...nodes.map((node): Command => ({ type: 'stopClusterService', node })),
+    ...nodes.toReversed().map((node): Command => ({ type: 'stopClusterService', node })),
     ...nodes.map(
       (node, index): Command => ({ type: 'startClusterService', node, ...(index === 0 && switches) }),
     ),

@@ -123,3 +123,21 @@ it.each(weaknessIds.filter((kind) => kind !== 'planDeviation'))(
     expect(describeDirections(worldOf(session), trial.steps[0]?.command ?? expect.fail())).not.toBeNull();
   },
 );
+
+it.each([
+  ['04-first-virtual-server', { group: 'Cluster Group' }, 'changeResourceGroup'],
+  [
+    '54-install-exchange',
+    { resourceType: 'Generic Service', parameters: { serviceName: 'MSDTC' } },
+    'deleteResource',
+  ],
+])('in %s, Help corrects a resource that was created with %j', (id, mistake, correction) => {
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  const commands = session.level.reference.map(({ command }) => command);
+  const first = commands.findIndex(({ type }) => type === 'createResource');
+  for (const command of [...commands.slice(0, first), { ...commands[first], ...mistake } as Command])
+    expect(session.submit(command).ok).toBe(true);
+  expect(repair(session)).toEqual([]);
+  expect(session.log().map(({ command }) => command.type)).toContain(correction);
+  expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+});

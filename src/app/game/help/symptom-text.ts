@@ -27,6 +27,7 @@ export function describeSymptom(world: World, symptom: Symptom): string {
   if (symptom.kind === 'missing') return describeMissingPart(symptom.part, translate);
   if (symptom.kind === 'risk') return describeRisk(world, symptom.risk);
   if (symptom.kind === 'misplaced') return describeMisplacedCable(world, symptom.port, symptom.wanted);
+  if ('resource' in symptom) return t(`hints:${symptom.kind}`, symptom);
   if (symptom.kind === 'battery') return t('hints:battery', symptom);
   if (symptom.kind !== 'outage') return t(`hints:${symptom.kind}`);
   const { service, users, isNeglected } = symptom;

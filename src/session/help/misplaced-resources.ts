@@ -1,0 +1,17 @@
+import type { Command, CommandOf, World } from '#domain';
+import { findGroupByName, findResourceByName, resourceState } from '#domain/selectors';
+
+/**
+ * Lists the commands that correct a resource which the trainee created with the solution's name, but with another
+ * type or in another group. A type cannot be changed, so such a resource is deleted.
+ */
+export function correctResource(world: World, wanted: CommandOf<'createResource'>): readonly Command[] {
+  const { resource, group } = wanted;
+  const [actual, target] = [findResourceByName(world, resource), findGroupByName(world, group)];
+  if (actual === undefined || target === undefined) return [];
+  if (actual.resourceType === wanted.resourceType)
+    return actual.group === target.id ? [] : [{ type: 'changeResourceGroup', resource, group }];
+  const stop: Command[] =
+    resourceState(world, actual.id) === 'Online' ? [{ type: 'offlineResource', resource }] : [];
+  return [...stop, { type: 'deleteResource', resource }];
+}
