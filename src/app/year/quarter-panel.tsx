@@ -25,6 +25,7 @@ import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { ModalForm } from '../shell/controls/dialog.tsx';
+import { PagePortal } from '../shell/controls/page-portal.tsx';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { EndYearButton } from './end-year-button.tsx';
 import { listRecoverySteps } from './findings.ts';
@@ -194,14 +195,16 @@ function ReportCard(props: {
         </ActionButton>
       </div>
       {isOpen && (
-        <ModalForm
-          title={t('report.title', { day })}
-          submitLabel={t('report.submit')}
-          onSubmit={submit}
-          onClose={() => setOpen(false)}
-        >
-          <DiagnosisFields world={world} initial={listSuspects(game).at(-1)} />
-        </ModalForm>
+        <PagePortal>
+          <ModalForm
+            title={t('report.title', { day })}
+            submitLabel={t('report.submit')}
+            onSubmit={submit}
+            onClose={() => setOpen(false)}
+          >
+            <DiagnosisFields world={world} initial={listSuspects(game).at(-1)} />
+          </ModalForm>
+        </PagePortal>
       )}
     </Card>
   );

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { createPortal, flushSync } from 'react-dom';
+import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import {
   findMaintenanceWindow,
@@ -17,6 +17,7 @@ import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { DialogActions, ModalDialog } from '../shell/controls/dialog.tsx';
+import { PagePortal } from '../shell/controls/page-portal.tsx';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { formatDayAndTime } from './year-text.ts';
 
@@ -62,15 +63,14 @@ function OpenRequest(props: RequestCardProps) {
           {t('request.open')}
         </ActionButton>
       </div>
-      {/* A narrow window hides the sidebar, and a hidden modal dialog would block the page. */}
-      {isOpen &&
-        createPortal(
+      {isOpen && (
+        <PagePortal>
           <ModalDialog size="wide" title={title} onClose={() => setOpen(false)}>
             <RequestFacts world={props.world} proposal={props.proposal} />
             <Answers {...props} onAnswer={afterAnswer} onClose={() => setOpen(false)} />
-          </ModalDialog>,
-          document.querySelector('.app-screen') ?? document.body,
-        )}
+          </ModalDialog>
+        </PagePortal>
+      )}
     </Card>
   );
 }

@@ -9,6 +9,7 @@ import type { Game } from '../../game/game.ts';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { MenuButton } from '../../shell/controls/menu.tsx';
+import { PagePortal } from '../../shell/controls/page-portal.tsx';
 import type { ExtraCall } from '../challenge-views.ts';
 import { openOrderDialog } from '../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
@@ -42,8 +43,10 @@ export function CallMenu(props: {
       <MenuButton className="call-menu" size="small" kind={offer && 'primary'} actions={actions}>
         {t('call.open')} <span aria-hidden="true">▾</span>
       </MenuButton>
-      {open === 'technician' && <CallDialog session={session} onClose={close} />}
-      {open === 'extra' && extra !== undefined && <extra.Dialog game={game} onClose={close} />}
+      <PagePortal>
+        {open === 'technician' && <CallDialog session={session} onClose={close} />}
+        {open === 'extra' && extra !== undefined && <extra.Dialog game={game} onClose={close} />}
+      </PagePortal>
     </>
   );
 }

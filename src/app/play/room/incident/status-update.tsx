@@ -14,6 +14,7 @@ import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { ModalForm } from '../../../shell/controls/dialog.tsx';
+import { PagePortal } from '../../../shell/controls/page-portal.tsx';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import './incident.css';
 
@@ -60,7 +61,11 @@ export function PagerReply(props: ReplyProps & { readonly canReply: boolean }) {
           {t('update.reply')}
         </ActionButton>
       )}
-      {isOpen && <StatusUpdateDialog {...props} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <PagePortal>
+          <StatusUpdateDialog {...props} onClose={() => setOpen(false)} />
+        </PagePortal>
+      )}
     </div>
   );
 }
