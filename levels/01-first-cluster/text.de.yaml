@@ -27,7 +27,7 @@ plan:
   - { label: Privates Netzwerk, value: "192.168.10.0, Maske 255.255.255.0, kein Gateway, kein DNS-Server" }
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
   - { label: Dienstkonto, value: "svc-cluster, Kennwort frei wählbar, läuft nie ab" }
-  - { label: MSDTC, value: "In der Clustergruppe" }
+  - { label: MSDTC, value: "In der Cluster Group" }
   - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
   - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Daten in {plan:EVS1.folder}" }
@@ -50,10 +50,10 @@ objectives:
         Taktsignale und Zugriff auf die gemeinsamen Datenträger. An den LEDs erkennen Sie, welche Verbindungen
         fehlen.
       - >-
-        Weisen Sie der öffentlichen und der privaten Verbindung jedes Knotens statische IP-Adressen zu.
-        Initialisieren und formatieren Sie die gemeinsamen Datenträger nur von einem Knoten aus. Legen Sie
-        anschließend das Clusterdienstkonto an. Erstellen Sie dann in der Clusterverwaltung den Cluster und
-        fügen Sie den zweiten Knoten hinzu.
+        Schalten Sie zunächst nur einen Knoten ein. Weisen Sie seiner öffentlichen und seiner privaten
+        Verbindung statische IP-Adressen zu. Initialisieren und formatieren Sie die gemeinsamen Datenträger.
+        Erstellen Sie das Clusterdienstkonto und den Cluster. Schalten Sie dann den zweiten Knoten ein, legen
+        Sie seine Adressen fest und fügen Sie ihn dem Cluster hinzu.
       - - Schließen Sie bei NODE1, NODE2 und ARRAY1 jeweils ein Netzteil an PDU-A und das andere an UPS-A an.
         - >-
           Schließen Sie bei beiden Knoten NIC1 an LAN-SW1 an. Verbinden Sie die beiden NIC2-Anschlüsse mit

@@ -13,8 +13,8 @@ briefing:
     failure and restore redundancy.
   - >-
     Advice: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and
-    HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
-    counted until the EVS first comes online, so take your time building the cluster.
+    HBA2, for connecting to array controllers A and B. Downtime is not counted until the EVS first comes
+    online, so take your time building the cluster.
   - >-
     Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
     Administrator, Exchange Setup, and Add or Remove Programs.
@@ -48,9 +48,9 @@ objectives:
         Each node needs power, a public network for clients, a private network for heartbeats, and access to
         the shared disks. Check the LEDs to see which connections are missing.
       - >-
-        Assign static IP addresses to the public and private connections on each node. Use only one node to
-        initialize and format the shared disks. Next, create the Cluster service account. Then use Cluster
-        Administrator to create the cluster and add the second node.
+        Turn on only one node at first. Assign static IP addresses to its public and private connections, and
+        then initialize and format the shared disks. Create the Cluster service account and the cluster. Then
+        turn on the second node, assign its addresses, and add it to the cluster.
       - - On NODE1, NODE2, and ARRAY1, connect one power supply to PDU-A and the other to UPS-A.
         - Connect NIC1 on each node to LAN-SW1. Connect the two NIC2 ports with a crossover cable.
         - Connect each node to ARRAY1, using HBA1 for controller A and HBA2 for controller B.

@@ -5,12 +5,13 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Donnerstag, 8:00 Uhr. Zwei Server und ein Speichersystem aus einem eingestellten Projekt
-    sind bereits korrekt verkabelt. Die gemeinsamen Datenträger sind allerdings als dynamische Datenträger
-    eingerichtet. NODE2 gehört noch nicht zur Domäne. Außerdem ist Active Directory nicht für Exchange
-    vorbereitet. NODE1 läuft, NODE2 ist ausgeschaltet.
+    sind bereits korrekt verkabelt, die IP-Adressen fehlen jedoch noch. Die gemeinsamen Datenträger sind als
+    dynamische Datenträger eingerichtet. NODE2 gehört noch nicht zur Domäne. Außerdem ist Active Directory
+    nicht für Exchange vorbereitet. NODE1 läuft, NODE2 ist ausgeschaltet.
   - >-
     Aufgabe: Erstellen Sie den Cluster und stellen Sie noch heute Postfächer für 200 Benutzer bereit. Sie
-    sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup starten.
+    sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup starten. Der
+    fertige Cluster muss einen Absturz des Clusterdienstes überstehen.
   - >-
     Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
     -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
@@ -109,7 +110,7 @@ objectives:
           Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
-    title: Absturz des Clusterdiensts überstehen
+    title: Absturz des Clusterdienstes überstehen
     hints:
       - Stürzt der Clusterdienst ab, gilt der Knoten als ausgefallen, obwohl Windows weiterläuft.
       - >-

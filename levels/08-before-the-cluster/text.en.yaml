@@ -5,11 +5,12 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Thursday. You have two servers and a storage array from a canceled project.
-    The cabling is correct. However, the shared disks are dynamic, NODE2 is not a domain member, and Active
-    Directory has not been prepared for Exchange. NODE1 is running, and NODE2 is off.
+    The cabling is correct, but no IP addresses are configured. The shared disks are dynamic, NODE2 is not a
+    domain member, and Active Directory has not been prepared for Exchange. NODE1 is running, and NODE2 is
+    off.
   - >-
     Task: Build the cluster and provide email for 200 users by the end of the day. To save time, check the
-    prerequisites before each installation step.
+    prerequisites before each installation step. The finished cluster must survive a Cluster service crash.
   - >-
     Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
     Administrator, System in Control Panel, and Exchange Setup.

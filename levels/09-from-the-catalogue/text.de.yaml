@@ -4,17 +4,18 @@ summary: >-
   gemeinsamem SCSI-Bus auf.
 briefing:
   - >-
-    Situation: Es ist Freitag, 8:00 Uhr. Das Budget für einen kleinen Cluster ist genehmigt. Sie sind für die
-    Planung verantwortlich. NODE1 ist bereits eingebaut und hat einen Netzwerkadapter sowie drei freie
-    Steckplätze. Das Teileregal enthält mehr Server, Speichersysteme und Karten, als Sie benötigen.
+    Situation: Es ist Freitag, 8:00 Uhr. Das Budget für einen kleinen Cluster ist genehmigt. NODE1 ist bereits
+    eingebaut und hat einen Netzwerkadapter sowie drei freie Steckplätze. Das Teileregal enthält mehr Server,
+    Speichersysteme und Karten, als Sie benötigen.
   - >-
     Aufgabe: Bauen Sie bis heute Abend einen Exchange-Cluster mit zwei Knoten für 200 Benutzer auf. Schließen
     Sie das Speichersystem an einen parallelen SCSI-Bus an. Die beiden Server bilden die Busenden. Alternativ
-    können Sie das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden.
+    können Sie das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden. Der fertige Cluster muss einen
+    Stromausfall an einem Knoten überstehen.
   - >-
-    Hinweise: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Beachten Sie die Windows-Edition und
-    die Liste der zertifizierten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Komponenten
-    befinden sich im Auslieferungszustand.
+    Hinweise: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Im Teileregal sehen Sie die
+    Windows-Edition der Server und ob ein Teil für Cluster zertifiziert ist. Statten Sie beide Knoten
+    identisch aus. Alle Komponenten befinden sich im Auslieferungszustand.
   - >-
     Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
     -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
@@ -24,7 +25,8 @@ plan:
   - { label: SCSI-Bus, value: "NODE1 (ID 7) und NODE2 (ID 6) an den Enden, dazwischen das Speichersystem" }
   - label: Alternative mit iSCSI
     value: >-
-      Zweite Netzwerkkarte statt SCSI; Adressen 192.168.130.1 und 192.168.130.2; Zielportal 192.168.130.101
+      Netzwerkkarte statt SCSI-Controller in Steckplatz 2; Adressen 192.168.130.1 und 192.168.130.2;
+      Zielportal 192.168.130.101
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
   - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
@@ -54,9 +56,9 @@ objectives:
         Öffnen Sie zuerst das Teileregal. Jeder Knoten benötigt zwei Netzwerkadapter und einen Controller für
         den gemeinsamen Bus.
       - >-
-        Wählen Sie einen Server mit derselben Windows-Edition wie NODE1. Bauen Sie in beide Server die
-        gleichen Karten ein. Jedes Gerät am Bus benötigt eine eindeutige SCSI-ID. Terminieren Sie den Bus nur
-        an den beiden Enden.
+        Wählen Sie einen Server mit der Enterprise Edition, denn die Standard Edition enthält keinen
+        Clusterdienst. Bauen Sie in beide Server die gleichen Karten ein. Jedes Gerät am Bus benötigt eine
+        eindeutige SCSI-ID. Terminieren Sie den Bus nur an den beiden Enden.
       - - >-
           Wählen Sie „Teileregal“. Bauen Sie den Server mit drei Steckplätzen als NODE2 ein. Bauen Sie dann
           das für Cluster zertifizierte SCSI-Speichersystem als ARRAY1 ein.

@@ -4,16 +4,17 @@ summary: >-
   SCSI bus.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Friday. The budget for a small cluster has been approved. You are responsible
-    for designing the cluster. NODE1 is already in the rack. It has one network adapter and three empty slots.
-    The parts shelf holds more servers, storage arrays, and cards than you need.
+    Situation: It is 8:00 AM on Friday. The budget for a small cluster has been approved. NODE1 is already in
+    the rack. It has one network adapter and three empty slots. The parts shelf holds more servers, storage
+    arrays, and cards than you need.
   - >-
     Task: By this evening, build a two-node Exchange cluster for 200 users. Connect the storage array to a
     parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the existing
-    switch.
+    switch. The finished cluster must survive a power failure on one node.
   - >-
-    Advice: Use only parts that are suitable for a cluster. Check the Windows edition and the list of
-    certified cluster hardware. Equip both nodes identically. All parts are set to their factory defaults.
+    Advice: Use only parts that are suitable for a cluster. The parts shelf shows each server's Windows
+    edition and whether a part is certified for clusters. Equip both nodes identically. All parts are set to
+    their factory defaults.
   - >-
     Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
     Administrator, System in Control Panel, and Exchange Setup.
@@ -23,8 +24,8 @@ plan:
   - { label: SCSI bus, value: "NODE1 (ID 7) and NODE2 (ID 6) at the ends, with the array between them" }
   - label: iSCSI alternative
     value: >-
-      Second network card instead of SCSI; addresses 192.168.130.1 and 192.168.130.2; target portal
-      192.168.130.101
+      Network card in slot 2 instead of the SCSI controller; addresses 192.168.130.1 and 192.168.130.2; target
+      portal 192.168.130.101
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
   - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
   - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
@@ -53,8 +54,9 @@ objectives:
         Start by reviewing the hardware on the parts shelf. Each node needs two network adapters and a
         controller for the shared bus.
       - >-
-        Choose a server with the same Windows edition as NODE1. Install identical cards in both servers. Each
-        device on the bus must have a unique SCSI ID. Terminate the bus only at its two ends.
+        Choose a server with Enterprise Edition, because Standard Edition does not include the Cluster
+        service. Install identical cards in both servers. Each device on the bus must have a unique SCSI ID.
+        Terminate the bus only at its two ends.
       - - >-
           Select “Parts shelf”. Install the three-slot server as NODE2 and the cluster-certified SCSI array as
           ARRAY1.

@@ -5,12 +5,13 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Mittwoch, 8:00 Uhr. NODE1 und NODE2 stehen im Hauptgebäude, NODE3 und das Speichersystem
-    im Nebengebäude. NODE3 stellt Postfächer für 300 Benutzer bereit. Beide Netzwerke nutzen dieselbe Leitung
-    zwischen den Gebäuden. Der Quorumdatenträger macht ungewöhnliche Geräusche. Beim Ausfall dieses
-    Datenträgers würde der Clusterdienst auf allen drei Knoten beendet.
+    im Nebengebäude. NODE3 stellt Postfächer für 300 Benutzer bereit. Das öffentliche und das private Netzwerk
+    nutzen dieselbe Leitung zwischen den Gebäuden. Das Speichersystem ist separat angebunden. Der
+    Quorumdatenträger macht ungewöhnliche Geräusche. Beim Ausfall dieses Datenträgers würde der Clusterdienst
+    auf allen drei Knoten beendet.
   - >-
-    Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Die Postfächer
-    müssen den ganzen Tag über verfügbar bleiben.
+    Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt, und entfernen Sie
+    den fehlerhaften Datenträger aus dem Cluster. Halten Sie Unterbrechungen so kurz wie möglich.
   - >-
     Hinweise: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später ziehen
     Handwerker die Leitung zwischen den Gebäuden ab, und Sie müssen sie wieder anschließen. Am frühen

@@ -5,12 +5,12 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Wednesday. NODE1 and NODE2 are in the main building. NODE3 and the storage
-    array are in the annex. NODE3 currently serves 300 users. Both networks share a single link between the
-    buildings. The quorum disk is making unusual noises. If this disk fails, the Cluster service will stop on
-    all three nodes.
+    array are in the annex. NODE3 currently serves 300 users. The public and private networks share a single
+    link between the buildings. Storage traffic uses separate cables. The quorum disk is making unusual
+    noises. If this disk fails, the Cluster service will stop on all three nodes.
   - >-
-    Task: Switch to a quorum model that does not depend on a shared disk. Keep the mailboxes available
-    throughout the day.
+    Task: Switch to a quorum model that does not depend on a shared disk, and remove the failing disk from the
+    cluster. Keep any outages as short as possible.
   - >-
     Advice: Change the quorum model before the quorum disk fails. Later, construction workers will unplug the
     link between the buildings, and you will have to reconnect it. In the early afternoon, both nodes in the

@@ -4,18 +4,17 @@ summary: >-
   Einzelknotencluster. Fügen Sie dann einen zweiten Knoten hinzu.
 briefing:
   - >-
-    Situation: Es ist Donnerstag, 13:00 Uhr. NODE1 wurde zum Testen von Exchange als Einzelknotencluster
-    eingerichtet. Nun soll der Cluster mit 200 Benutzern in den Produktivbetrieb gehen. NODE2 ist verkabelt
-    und läuft, gehört aber noch nicht zum Cluster.
+    Situation: Es ist Donnerstag, 13:00 Uhr. NODE1 wurde zum Testen von Exchange als Einzelknotencluster mit
+    lokalem Quorum eingerichtet. Nun soll der Cluster mit 200 Benutzern in den Produktivbetrieb gehen. NODE2
+    ist verkabelt und läuft, gehört aber noch nicht zum Cluster.
   - >-
-    Aufgabe: Erstellen Sie in der Clusterverwaltung einen virtuellen Exchange-Server. Verwenden Sie dazu den
-    Assistenten für Clusteranwendungen. Der Assistent legt die IP-Adresse und den Netzwerknamen entweder in
-    einer neuen Gruppe oder in einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind,
+    Aufgabe: Erstellen Sie in der Clusterverwaltung einen virtuellen Exchange-Server in der Gruppe, die Disk S
+    enthält. Verwenden Sie dazu den Assistenten für Clusteranwendungen. Sobald die Postfächer verfügbar sind,
     fügen Sie NODE2 hinzu und bereiten Sie ihn für das Failover vor.
   - >-
-    Hinweise: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt diese
-    Voraussetzungen nicht und erstellt auch keine Postfächer. Etwa zwei Stunden nach der ersten
-    Benutzeranmeldung fällt der aktive Knoten aus.
+    Hinweise: Erstellen Sie zunächst die IP-Adresse und den Netzwerknamen. Die Systemaufsicht können Sie erst
+    hinzufügen, wenn beide online sind. Etwa zwei Stunden nach der ersten Benutzeranmeldung fällt der aktive
+    Knoten aus.
   - >-
     Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 plan:
@@ -90,9 +89,8 @@ objectives:
           beide Knoten mögliche Besitzer aller EVS1-Ressourcen sein.
 lessons:
   - >-
-    Der Assistent für Clusteranwendungen erstellt die IP-Adresse und den Netzwerknamen, berücksichtigt aber
-    nicht die Voraussetzungen der Anwendung. Schalten Sie den Netzwerknamen online, bevor Sie die
-    Systemaufsicht erstellen.
+    Der Assistent für Clusteranwendungen erstellt die IP-Adresse und den Netzwerknamen, schaltet sie aber
+    nicht online. Schalten Sie den Netzwerknamen online, bevor Sie die Systemaufsicht erstellen.
   - >-
     Ein Einzelknotencluster kann ausgefallene Ressourcen neu starten, bietet aber kein Failover. Solange der
     Cluster ein lokales Quorum verwendet, können Sie keinen Knoten hinzufügen.

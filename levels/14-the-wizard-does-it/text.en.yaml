@@ -4,16 +4,16 @@ summary: >-
   second node.
 briefing:
   - >-
-    Situation: It is 1:00 PM on Thursday. NODE1 was set up as a single-node cluster to evaluate Exchange. The
-    cluster is now going into production for 200 users. NODE2 is cabled and running but is not a cluster
-    member.
+    Situation: It is 1:00 PM on Thursday. NODE1 was set up as a single-node cluster with a local quorum to
+    evaluate Exchange. The cluster is now going into production for 200 users. NODE2 is cabled and running but
+    is not a cluster member.
   - >-
-    Task: In Cluster Administrator, use the Cluster Application Wizard to create an Exchange Virtual Server.
-    The wizard creates the IP address and network name in either a new group or an existing disk group. When
-    users can access their mailboxes, add NODE2 and prepare it for failover.
+    Task: In Cluster Administrator, use the Cluster Application Wizard to create an Exchange Virtual Server in
+    the group that contains Disk S. When users can access their mailboxes, add NODE2 and prepare it for
+    failover.
   - >-
-    Advice: Configure the Exchange prerequisites manually. The wizard does not handle prerequisites or create
-    mailboxes. The active node will fail about two hours after the first user connects.
+    Advice: Create the IP address and network name first. You can add the System Attendant only after they are
+    online. The active node will fail about two hours after the first user connects.
   - >-
     Tools: You need Cluster Administrator and Exchange Setup.
 plan:
@@ -82,8 +82,8 @@ objectives:
           possible owners of every EVS1 resource.
 lessons:
   - >-
-    The Cluster Application Wizard creates the IP address and network name, but it does not handle application
-    prerequisites. Bring the network name online before you create the System Attendant.
+    The Cluster Application Wizard creates the IP address and network name, but it leaves them offline. Bring
+    the network name online before you create the System Attendant.
   - >-
     A single-node cluster can restart failed resources but cannot fail over. You cannot add a second node
     while the cluster uses a local quorum.

@@ -9,9 +9,9 @@ briefing:
     ein Knoten auf die gemeinsamen Datenträger zugreift. Angeschlossen sind das neue Speichersystem ARRAY1 und
     das frühere Testsystem ARRAY2. ARRAY2 ist schon zweimal ausgefallen und wird nicht mehr gewartet.
   - >-
-    Aufgabe: Erstellen Sie den Cluster und installieren Sie Exchange. EVS1 muss noch heute für 150 Benutzer
-    verfügbar sein. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene Quorum, bevor Sie die
-    Konfiguration übernehmen.
+    Aufgabe: Erstellen Sie den Cluster und installieren Sie Exchange auf beiden Knoten. EVS1 muss noch heute
+    für 150 Benutzer verfügbar sein. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene
+    Quorum, bevor Sie die Konfiguration übernehmen.
   - >-
     Hinweise: Speichern Sie keine wichtigen Daten auf ARRAY2. Dieses System wird nach der Inbetriebnahme von
     EVS1 dauerhaft ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
@@ -25,7 +25,7 @@ plan:
   - { label: Clusterdienstkonto, value: "svc-cluster, Kennwort {plan:svc-cluster.password}" }
   - { label: ARRAY1, value: "Datenträger S (100 GB, für Exchange), Datenträger Q (2 GB)" }
   - { label: ARRAY2, value: "Datenträger T (1 GB, für Tests)" }
-  - { label: MSDTC, value: "In der Gruppe Cluster Group" }
+  - { label: MSDTC, value: "In der Cluster Group" }
   - { label: Exchange-Programmdateien, value: "{plan:programFiles.path} auf beiden Knoten" }
   - label: Virtueller Exchange-Server
     value: >-

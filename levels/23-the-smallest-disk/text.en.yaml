@@ -9,8 +9,9 @@ briefing:
     before you create the cluster. Two storage arrays are connected. ARRAY1 is new. ARRAY2 is a former test
     system that has failed twice and is no longer maintained.
   - >-
-    Task: Create the cluster and install Exchange. EVS1 must be online for 150 users by the end of the day. In
-    the New Server Cluster Wizard, review the proposed quorum before you accept the configuration.
+    Task: Create the cluster and install Exchange on both nodes. EVS1 must be online for 150 users by the end
+    of the day. In the New Server Cluster Wizard, review the proposed quorum before you accept the
+    configuration.
   - >-
     Advice: Do not store critical data on ARRAY2. This array will fail permanently after EVS1 comes online.
     The active node will fail later. Neither failure should interrupt service for more than a minute or two.

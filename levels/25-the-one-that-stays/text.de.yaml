@@ -8,9 +8,9 @@ briefing:
     zurückgeben. Dieser Knoten stellt derzeit 120 Postfächer bereit. Außerdem meldet das Speichersystem seit
     Wochen Fehler auf dem Quorumdatenträger (Datenträger 1). Für einen Ersatz fehlt das Budget.
   - >-
-    Aufgabe: Entfernen Sie NODE2 aus dem Cluster und betreiben Sie NODE1 als Einzelknotencluster. Verschieben
-    Sie das Quorum auf den Systemdatenträger. Ein einzelner Knoten benötigt für die Arbitrierung keinen
-    gemeinsamen Datenträger.
+    Aufgabe: Entfernen Sie NODE2 aus dem Cluster und betreiben Sie NODE1 als Einzelknotencluster. Stellen Sie
+    auf ein lokales Quorum um, das auf dem Systemdatenträger gespeichert wird. Entfernen Sie den fehlerhaften
+    Datenträger aus dem Cluster.
   - >-
     Hinweise: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
     eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Wenn eine ausgefallene
@@ -85,8 +85,8 @@ objectives:
     hints:
       - Da kein Failover möglich ist, dauert der Ausfall an, bis Sie NODE1 wieder starten.
       - >-
-        Beide Stromkabel sind abgezogen. Schließen Sie die Kabel umgehend an die Ausgänge an, die unter „Namen
-        und Adressen“ aufgeführt sind.
+        Beide Stromkabel sind abgezogen. Schließen Sie die Kabel an die Ausgänge an, die unter „Namen und
+        Adressen“ aufgeführt sind, und schalten Sie NODE1 ein.
       - - >-
           Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT1) und PSU2 mit UPS-A (OUT3). Drücken Sie
           dann den Netzschalter.

@@ -8,8 +8,8 @@ briefing:
     That node currently hosts 120 mailboxes. In addition, the storage array has been reporting errors on the
     quorum disk (disk 1) for weeks. There is no budget for a replacement.
   - >-
-    Task: Evict NODE2 and run NODE1 as a single-node cluster. Move the quorum to the node's system disk. A
-    single node does not need a shared disk for arbitration.
+    Task: Evict NODE2 and run NODE1 as a single-node cluster. Switch to a local quorum, which is stored on the
+    node's system disk, and remove the failing disk from the cluster.
   - >-
     Advice: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a standalone
     server. Failover will no longer be possible. If a failed component does not restart automatically, you
@@ -59,7 +59,7 @@ objectives:
           MSDTC is not affected because it uses Disk T.
         - If the group has already failed, delete Disk Q and then bring the group online.
   service:
-    title: Recover from a Cluster service failure
+    title: Survive a Cluster service failure
     hints:
       - Which Windows component restarts a service that terminates unexpectedly?
       - >-
@@ -72,8 +72,8 @@ objectives:
     hints:
       - No other node can take over, so the outage continues until you restart NODE1.
       - >-
-        Both power cables are unplugged. Immediately reconnect the cables to the outlets listed under “Names
-        and addresses”.
+        Both power cables are unplugged. Reconnect them to the outlets listed under “Names and addresses”, and
+        then turn on NODE1.
       - - On NODE1, connect PSU1 to OUT1 on PDU-A and PSU2 to OUT3 on UPS-A. Then press the power button.
         - Wait for Windows, the Cluster service, and EVS1 to start automatically.
 lessons:
