@@ -19,9 +19,9 @@ import { listDamage } from '../repairs/problems.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import { adaptCommand } from './adapt-command.ts';
 import { listMetObjectives } from './milestones.ts';
-import { correctResource } from './misplaced-resources.ts';
 import { findDueTime, holdsUp, isStepDone, listOwnNames, type RunStep, resolveStep } from './open-steps.ts';
 import type { Obstacle, Purpose } from './plan-types.ts';
+import { correctResource, stopsFailedResource } from './resource-steps.ts';
 import { isAtRest } from './rest.ts';
 import { finishRollingUpdate, isUpdateCommand } from './rolling-update.ts';
 import { hasMisplacedCable } from './step-completion.ts';
@@ -147,7 +147,8 @@ class RoutePlayer {
       trial.run(finishRollingUpdate(trial.world, updated), purpose);
       return;
     }
-    const isDone = (world: World) => isStepDone(world, step, solution);
+    const isDone = (world: World) =>
+      isStepDone(world, step, solution) || stopsFailedResource(world, step.command);
     const isReady = ({ world, session }: Trial) =>
       isDone(world) || session.query(this.toCommand(world, step)).ok;
     // A script's wait is mostly time to think. It matters only while something is in progress.

@@ -17,6 +17,7 @@ import {
   followHelp,
   listActiveFaults,
   listReferenceDesigns,
+  runScript,
   type Session,
 } from '#session';
 import { sandboxTemplateIds } from '../../../src/app/platform/routes/sandbox-ids.ts';
@@ -141,3 +142,16 @@ it.each([
   expect(session.log().map(({ command }) => command.type)).toContain(correction);
   expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
 });
+
+it.each(['13-majority-over-two-sites', '25-the-one-that-stays'])(
+  'in %s, Help deletes the former quorum disk after it has failed, instead of having it repaired',
+  (id) => {
+    const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+    const { reference } = session.level;
+    const beforeCleanup = reference.findIndex(({ command }) => command.type === 'offlineResource');
+    runScript(session, reference.slice(0, beforeCleanup), minutes(100));
+    expect(repair(session)).toEqual([]);
+    expect(session.log().map(({ command }) => command.type)).not.toContain('callTechnician');
+    expect(session.report().outcome).toBe('won');
+  },
+);

@@ -15,3 +15,10 @@ export function correctResource(world: World, wanted: CommandOf<'createResource'
     resourceState(world, actual.id) === 'Online' ? [{ type: 'offlineResource', resource }] : [];
   return [...stop, { type: 'deleteResource', resource }];
 }
+
+/** A failed resource cannot be taken offline, and can be changed or deleted as it is. */
+export function stopsFailedResource(world: World, command: Command): boolean {
+  const resource =
+    command.type === 'offlineResource' ? findResourceByName(world, command.resource) : undefined;
+  return resource !== undefined && resourceState(world, resource.id) === 'Failed';
+}
