@@ -22,7 +22,7 @@ plan:
   - { label: EVS1, value: "300 Benutzer, auf NODE1, Datenträger S" }
   - { label: EVS2, value: "250 Benutzer, auf NODE2, Datenträger T" }
   - { label: EVS3, value: "250 Benutzer, auf NODE3, Datenträger U" }
-  - { label: Freie Ausgänge, value: "OUT6 bis OUT8 an PDU-A" }
+  - { label: Stromanschlüsse, value: "PSU1 an PDU-A, PSU2 an UPS-A (beliebiger freier Ausgang)" }
   - label: Antiaffinitätsklasse (mit cluster.exe festlegen)
     value: Microsoft Exchange Virtual Server (für Gruppen, die auf getrennten Knoten laufen müssen)
 objectives:

@@ -20,7 +20,7 @@ plan:
   - { label: EVS1, value: "300 users, on NODE1, disk S" }
   - { label: EVS2, value: "250 users, on NODE2, disk T" }
   - { label: EVS3, value: "250 users, on NODE3, disk U" }
-  - { label: Free outlets, value: "OUT6 to OUT8 on PDU-A" }
+  - { label: Power connections, value: "PSU1 to PDU-A, PSU2 to UPS-A (any free outlet)" }
   - label: Anti-affinity class (set with cluster.exe)
     value: Microsoft Exchange Virtual Server (for groups that must not share a node)
 objectives:

@@ -8,9 +8,9 @@ briefing:
     Möglicherweise hat EVS3 aber noch Rollen, auf die andere Server angewiesen sind. Der zugehörige Knoten
     NODE3 wird heute Nachmittag an eine andere Abteilung übergeben.
   - >-
-    Aufgabe: Entfernen Sie EVS3 samt seiner Gruppe und deinstallieren Sie Exchange auf NODE3. Entfernen Sie
-    anschließend den Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten. Solange EVS3 in Active
-    Directory eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
+    Aufgabe: Entfernen Sie EVS3, löschen Sie erst danach seine Gruppe und deinstallieren Sie Exchange auf
+    NODE3. Entfernen Sie anschließend den Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten.
+    Solange EVS3 in Active Directory eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
   - >-
     Hinweise: Die Hardware ist alt und könnte ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne
     Exchange als Failoverziel gewählt werden. „Überwachung und Status“ meldet EVS2 und EVS3 als kritisch, weil
@@ -21,7 +21,8 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (beibehalten), value: "300 Benutzer, auf NODE1, enthält den MTA des Clusters" }
   - { label: EVS2 (beibehalten), value: "250 Benutzer, auf NODE2" }
-  - { label: EVS3 (entfernen), value: "Keine Benutzer, auf NODE3, Datenträger U; Rollen auf EVS1 oder EVS2 übertragen" }
+  - { label: EVS3 (entfernen), value: "Keine Benutzer, auf NODE3; Rollen auf EVS1 oder EVS2 übertragen" }
+  - { label: Datenträger U, value: "In der Gruppe EVS3; wird nicht mehr benötigt" }
   - { label: NODE4 (beibehalten), value: "Passiver Knoten" }
 objectives:
   server:

@@ -8,9 +8,9 @@ briefing:
     might still hold roles that the other servers depend on. NODE3, which hosts EVS3, will be transferred to
     another department this afternoon.
   - >-
-    Task: Remove EVS3 and delete its group, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3
-    offline is not enough. As long as EVS3 is listed in Active Directory, other servers continue to route
-    messages to EVS3.
+    Task: Remove EVS3, and only then delete its group. Next, uninstall Exchange from NODE3 and evict the node.
+    Taking EVS3 offline is not enough. As long as EVS3 is listed in Active Directory, other servers continue
+    to route messages to EVS3.
   - >-
     Advice: The hardware is aging and could fail. Until you evict NODE3, the cluster can select it as a
     failover target even if Exchange is no longer installed there. “Monitoring and Status” reports EVS2 and
@@ -21,7 +21,8 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }
   - { label: EVS2 (keep), value: "250 users, on NODE2" }
-  - { label: EVS3 (remove), value: "No users, on NODE3, disk U; transfer its roles to EVS1 or EVS2" }
+  - { label: EVS3 (remove), value: "No users, on NODE3; transfer its roles to EVS1 or EVS2" }
+  - { label: Disk U, value: "In the EVS3 group; no longer needed" }
   - { label: NODE4 (keep), value: "Passive node" }
 objectives:
   server:

@@ -10,7 +10,7 @@ briefing:
     Failoverziel zufällig, was die Kapazitätsplanung erschwert.
   - >-
     Aufgabe: Konfigurieren Sie einen Failoverring: von NODE1 zu NODE2, von NODE2 zu NODE3, von NODE3 zu NODE4
-    und von NODE4 zu NODE1.
+    und von NODE4 zu NODE1. Ist der nächste Knoten ausgefallen, muss die Gruppe dem Ring weiter folgen.
   - >-
     Hinweise: Bei jedem Knotenausfall muss die betroffene Gruppe automatisch auf den vorgesehenen Knoten
     wechseln. Heute fallen im Abstand von einigen Stunden drei Knoten aus. Reparieren Sie den betroffenen
@@ -40,8 +40,10 @@ objectives:
   stock:
     title: Knotenausfall überstehen ({hit:node-of-stock|Besitzer von STOCK})
     hints:
-      - Der erste Ausfall stellt den Ring auf die Probe. Bis dahin ist keine Aktion erforderlich.
-      - Beobachten Sie, welcher Knoten die Gruppe STOCK übernimmt.
+      - Prüfen Sie vor dem ersten Ausfall, ob jede Gruppe alle vier Knoten in Ringreihenfolge aufführt.
+      - >-
+        Die Reihenfolge legen Sie in der Liste der bevorzugten Besitzer fest. Prüfen Sie nach dem Ausfall, wo
+        STOCK läuft.
       - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   stock-next:
     title: STOCK auf NODE3 betreiben

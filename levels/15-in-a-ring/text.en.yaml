@@ -9,7 +9,7 @@ briefing:
     makes capacity planning difficult.
   - >-
     Task: Configure the groups to fail over in a ring: from NODE1 to NODE2, from NODE2 to NODE3, from NODE3 to
-    NODE4, and from NODE4 to NODE1.
+    NODE4, and from NODE4 to NODE1. If the next node is down, the group must continue around the ring.
   - >-
     Advice: When a node fails, its group must fail over to the designated node automatically. Three nodes will
     fail today, several hours apart. Repair each failed node before the next one fails.
@@ -37,8 +37,8 @@ objectives:
   stock:
     title: Survive the failure of {hit:node-of-stock|the node that hosts STOCK}
     hints:
-      - The first failure tests the ring. No action is required until it occurs.
-      - Note which node takes over STOCK.
+      - Before the first node fails, check that each group lists all four nodes in ring order.
+      - The order is set in each group's preferred owners list. After the failure, check where STOCK runs.
       - Select “Skip to the next alert” in the top bar.
   stock-next:
     title: Make sure that STOCK runs on NODE3

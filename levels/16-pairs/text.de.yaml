@@ -96,4 +96,6 @@ lessons:
     eingetragen ist. Die Einschränkung für einen Datenträger gilt daher für die gesamte Gruppe.
   - >-
     Mit Failoverpaaren sind Zielknoten und Kapazitätsbedarf planbar. Fallen jedoch beide Knoten eines Paars
-    aus, können die übrigen Knoten deren Gruppen selbst bei freier Kapazität nicht übernehmen.
+    aus, können die übrigen Knoten deren Gruppen selbst bei freier Kapazität nicht übernehmen. In diesem
+    Cluster würde sogar der gesamte Betrieb enden, weil ein Hauptknotensatz mit vier Knoten für das Quorum
+    drei Knoten benötigt.

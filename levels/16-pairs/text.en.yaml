@@ -89,4 +89,5 @@ lessons:
     owners of one disk therefore affects the entire group.
   - >-
     With failover pairs, you can predict where each group will run and how much capacity each node needs.
-    However, if both nodes in a pair fail, the other nodes cannot take over, even if they are idle.
+    However, if both nodes in a pair fail, the other nodes cannot take over, even if they are idle. In this
+    cluster, they would also stop, because a four-node majority node set needs three nodes for quorum.

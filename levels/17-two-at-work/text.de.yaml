@@ -10,10 +10,11 @@ briefing:
     Benutzer keinen Postfachzugriff, obwohl beide virtuellen Server online wären.
   - >-
     Aufgabe: Schaffen Sie genügend Kapazität, damit für jeden der beiden virtuellen Server ein Failover
-    möglich ist. NODE3 ist eingebaut, verkabelt und konfiguriert. Exchange ist dort noch nicht installiert.
+    möglich ist. NODE3 ist eingebaut und verkabelt, gehört aber noch nicht zum Cluster. Auch Exchange ist dort
+    noch nicht installiert.
   - >-
-    Hinweise: Vor jedem Ausfall muss ein passiver Knoten bereitstehen. Am Vormittag fällt NODE1 aus. Gegen
-    Mittag fällt auch der Knoten aus, auf dem EVS2 läuft.
+    Hinweise: Vor jedem Ausfall muss ein passiver Knoten bereitstehen, auf den beide virtuellen Server direkt
+    wechseln. Am Vormittag fällt NODE1 aus. Gegen Mittag fällt auch der Knoten aus, auf dem EVS2 läuft.
   - >-
     Tools: Sie benötigen die Clusterverwaltung, Exchange-Setup und die Eingabeaufforderung.
 plan:
@@ -52,8 +53,8 @@ objectives:
         In einem Cluster mit drei Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Welcher
         Knoten kann EVS1 übernehmen?
       - >-
-        Prüfen Sie nach dem Failover in der Ereignisanzeige des neuen Besitzers, ob alle Speichergruppen
-        bereitgestellt wurden.
+        Ohne Antiaffinität versucht es der Cluster möglicherweise zuerst auf NODE2, was den Ausfall
+        verlängert.
       - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls EVS1 auf NODE2 nicht startet, verschiebt der Cluster die Gruppe nach einigen Versuchen

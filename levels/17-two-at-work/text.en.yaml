@@ -9,11 +9,11 @@ briefing:
     storage groups. After a failover, about 100 users would have no mailbox access, even though both virtual
     servers would be online.
   - >-
-    Task: Provide enough capacity for either virtual server to fail over. NODE3 is racked, cabled, and
-    configured, but it does not have Exchange installed.
+    Task: Provide enough capacity for either virtual server to fail over. NODE3 is racked and cabled, but it
+    has not joined the cluster and does not have Exchange installed.
   - >-
-    Advice: A passive node must be available before each failure. NODE1 will fail this morning, and the node
-    that hosts EVS2 will fail around lunchtime.
+    Advice: A passive node must be available before each failure, and both virtual servers must fail over
+    directly to it. NODE1 will fail this morning, and the node that hosts EVS2 will fail around lunchtime.
   - >-
     Tools: You need Cluster Administrator, Exchange Setup, and a command prompt.
 plan:
@@ -47,7 +47,7 @@ objectives:
       - >-
         In a three-node cluster, each node can host only one Exchange Virtual Server. Which node is available
         to take over EVS1?
-      - After the failover, check Event Viewer on the new owner for storage groups that failed to mount.
+      - Without anti-affinity, the cluster might try NODE2 first, which prolongs the outage.
       - - Select “Skip to the next alert” in the top bar.
         - >-
           If EVS1 fails to start on NODE2, the cluster moves the group to NODE3 automatically after a few

@@ -1,13 +1,14 @@
 title: Gruppen beim Failover verteilen
 summary: >-
-  Auf einem Knoten laufen drei Gruppen. Die übrigen Knoten können nur je eine weitere aufnehmen. Legen Sie
+  Auf einem Knoten laufen drei Gruppen. Die übrigen Knoten sollen nur je eine davon übernehmen. Legen Sie
   bevorzugte Besitzer fest, damit die Last auch nach zwei Ausfällen verteilt bleibt.
 briefing:
   - >-
     Situation: Es ist Montag, 9:00 Uhr. Als NODE1 im Frühjahr ausfiel, übernahm NODE2 alle drei Gruppen. Fünf
-    Minuten später stürzte NODE2 wegen Überlastung ab. Der Arbeitsspeicher jedes Knotens reicht nur für eine
-    zusätzliche Gruppe. Die Failovereinstellungen berücksichtigen diese Grenze bisher nicht. Auf NODE1 laufen
-    EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL auf NODE4.
+    Minuten später stürzte NODE2 wegen Überlastung ab. NODE2, NODE3 und NODE4 können je zwei Gruppen
+    ausführen, im Notfall drei. Die Failovereinstellungen berücksichtigen diese Grenzen bisher nicht. Auf
+    NODE1 laufen EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL auf
+    NODE4.
   - >-
     Aufgabe: Konfigurieren Sie die drei Gruppen auf NODE1 so, dass sie bei einem Failover auf drei
     verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein. Dieser Ausfall könnte den Knoten
@@ -49,7 +50,7 @@ objectives:
   first:
     title: Dauerhaften Ausfall von NODE1 überstehen
     hints:
-      - Planen Sie auch den zweiten Ausfall, bevor NODE1 ausfällt.
+      - Legen Sie die bevorzugten Besitzer fest, bevor NODE1 ausfällt. Planen Sie auch den zweiten Ausfall.
       - Prüfen Sie, wohin jede Gruppe wechselt, wenn danach der neue Besitzer von EVS1 ausfällt.
       - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   three-ways:

@@ -1,13 +1,13 @@
 title: Distribute groups on failover
 summary: >-
-  One node hosts three groups, and each of the other nodes has capacity for only one more. Use preferred
+  One node hosts three groups, and each of the other nodes should take over only one of them. Use preferred
   owners to keep the load balanced even after two failures.
 briefing:
   - >-
     Situation: It is 9:00 AM on Monday. When NODE1 failed last spring, NODE2 took over all three of its
-    groups. Five minutes later, NODE2 crashed under the load. Each node has enough memory for only one
-    additional group, but the failover settings still do not reflect this limit. NODE1 hosts EVS1 (300 users),
-    STOCK, and ORDERS. NODE2 hosts EVS2, NODE3 hosts TILLS, and NODE4 hosts PAYROLL.
+    groups. Five minutes later, NODE2 crashed under the load. NODE2, NODE3, and NODE4 can each run two groups,
+    or three in an emergency, but the failover settings still do not reflect these limits. NODE1 hosts EVS1
+    (300 users), STOCK, and ORDERS. NODE2 hosts EVS2, NODE3 hosts TILLS, and NODE4 hosts PAYROLL.
   - >-
     Task: Configure the three groups on NODE1 to fail over to three different nodes. Plan for a second
     failure as well, because the node that takes over EVS1 might be the next to fail.
@@ -42,7 +42,7 @@ objectives:
   first:
     title: Survive the permanent failure of NODE1
     hints:
-      - Before NODE1 fails, plan for the second failure as well.
+      - Before NODE1 fails, set each group's preferred owners. Plan for the second failure as well.
       - Check where each group would go if the node that takes over EVS1 failed next.
       - Select “Skip to the next alert” in the top bar.
   three-ways:

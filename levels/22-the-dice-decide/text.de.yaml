@@ -12,9 +12,9 @@ briefing:
     Dienste können auf jedem Knoten laufen. Es wäre zu aufwendig, für jeden Dienst eine eigene Besitzerliste
     zu pflegen.
   - >-
-    Hinweise: Jede Gruppe benötigt ein Failoverziel. Nach einem Failover müssen die Gruppen auf mindestens
-    zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit,
-    dass beide bis zum Abend ausfallen und nicht repariert werden.
+    Hinweise: Jede Gruppe muss auf allen vier Knoten laufen können. Nach einem Failover müssen die Gruppen auf
+    mindestens zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen
+    Sie damit, dass beide bis zum Abend ausfallen und nicht repariert werden.
   - >-
     Tools: Sie benötigen die Clusterverwaltung.
 plan:
@@ -23,7 +23,7 @@ plan:
     value: >-
       EVS1 (240 Benutzer), STOCK (Lager), ORDERS (Bestellungen), PAYROLL (Lohn), TILLS (Kassen), ROTA
       (Dienstplan)
-  - label: Failoverrichtlinie
+  - label: Sollkonfiguration
     value: Keine Gruppe hat bevorzugte Besitzer, und jede Gruppe darf auf jedem Knoten laufen
 objectives:
   policy:
@@ -39,16 +39,15 @@ objectives:
           Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe. Klicken Sie auf der
           Registerkarte „Allgemein“ auf „Ändern“ und entfernen Sie alle bevorzugten Besitzer.
         - >-
-          Alternativ können Sie an der Eingabeaufforderung `cluster group STOCK /setowners:""` ausführen.
-          Wiederholen Sie den Befehl für die übrigen Gruppen.
-        - >-
           Tragen Sie bei jeder Ressource alle vier Knoten als mögliche Besitzer ein. Bei zwei Ressourcen sind
           nur NODE1 und NODE2 aufgeführt.
   first:
     title: Ausfall von NODE1 überstehen
     hints:
-      - Der erste Ausfall stellt Ihre Konfiguration auf die Probe. Bis dahin ist keine Aktion erforderlich.
-      - Beobachten Sie, welcher Knoten welche Gruppe übernimmt.
+      - Prüfen Sie vor dem Ausfall von NODE1, auf welchen Knoten jede Gruppe wechseln würde.
+      - >-
+        Zwei Listen bestimmen das Ziel: die bevorzugten Besitzer der Gruppe und die möglichen Besitzer jeder
+        Ressource.
       - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
   scattered:
     title: Die sechs Gruppen auf mindestens zwei Knoten verteilt betreiben

@@ -11,15 +11,15 @@ briefing:
     Task: Configure the cluster to select a random failover target for each group. The services can run on any
     node. Maintaining a separate owner list for each service would be impractical.
   - >-
-    Advice: Every group must have a failover target. After a failover, the groups must be distributed across
-    at least two nodes. NODE1 and NODE2 are aging servers from the same batch. Assume that both servers will
-    fail by this evening and will not be repaired.
+    Advice: Every group must be able to run on all four nodes. After a failover, the groups must be
+    distributed across at least two nodes. NODE1 and NODE2 are aging servers from the same batch. Assume that
+    both servers will fail by this evening and will not be repaired.
   - >-
     Tools: You need Cluster Administrator.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 to NODE4" }
   - { label: Groups on NODE1, value: "EVS1 (240 users), STOCK, ORDERS, PAYROLL, TILLS, ROTA" }
-  - label: Failover policy
+  - label: Required configuration
     value: No group has preferred owners, and every group can run on any node
 objectives:
   policy:
@@ -32,15 +32,12 @@ objectives:
       - - >-
           In Cluster Administrator, open the properties of each group. On the “General” tab, select “Modify”
           and remove all preferred owners.
-        - >-
-          Alternatively, at a command prompt, run `cluster group STOCK /setowners:""`. Repeat the command for
-          each of the other groups.
         - Make all four nodes possible owners of every resource. Two resources list only NODE1 and NODE2.
   first:
     title: Survive the failure of NODE1
     hints:
-      - The first failure tests your configuration. No action is required until it occurs.
-      - Note which node takes over each group.
+      - Before NODE1 fails, check which node each group would fail over to.
+      - The target depends on the group's preferred owners and on each resource's possible owners.
       - Select “Skip to the next alert” in the top bar.
   scattered:
     title: Run the six groups across at least two nodes

@@ -5,12 +5,13 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Samstag, 8:00 Uhr. Der Cluster des Krankenhauses wird mit Exchange 2000 auf NODE1 und
-    NODE2 betrieben. EVS1 befindet sich auf NODE1 und wird von 300 Benutzern rund um die Uhr verwendet. Ein
-    Wartungsfenster gibt es daher nicht.
+    NODE2 betrieben. EVS1 befindet sich auf NODE1 und wird von 300 Benutzern rund um die Uhr verwendet.
+    Zulässig ist daher nur eine kurze Unterbrechung.
   - >-
     Aufgabe: Aktualisieren Sie den Cluster auf Exchange Server 2003. Die Programmdateien aktualisieren Sie mit
     Exchange-Setup. Der Vorgang dauert pro Knoten etwa 15 Minuten. Den virtuellen Exchange-Server
-    aktualisieren Sie in der Clusterverwaltung. Dieser Schritt dauert nur einen Moment.
+    aktualisieren Sie in der Clusterverwaltung. Dieser Schritt dauert nur einen Moment, EVS1 muss dafür aber
+    offline sein.
   - >-
     Hinweise: Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In dieser Zeit
     ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen. Schon

@@ -4,11 +4,11 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Saturday. The hospital's cluster runs Exchange 2000 on NODE1 and NODE2. EVS1
-    runs on NODE1. The 300 users need access around the clock, so there is no maintenance window.
+    runs on NODE1. The 300 users need access around the clock, so only one brief outage is acceptable.
   - >-
     Task: Upgrade the cluster to Exchange Server 2003. To upgrade the program files, run Exchange Setup. Setup
     takes about 15 minutes per node. To upgrade the Exchange Virtual Server, use Cluster Administrator. This
-    step takes only a moment.
+    step takes only a moment, but EVS1 must be offline.
   - >-
     Advice: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail over
     during this time, because a virtual server's version must match that of its node. The active node might
