@@ -4,15 +4,14 @@ summary: >-
   Komponente ausfällt. Die Fehler und die Art des Ausfalls variieren je nach Durchlauf.
 briefing:
   - >-
-    Situation: Es ist Montag, 8:30 Uhr. Sie übernehmen einen weiteren undokumentierten Cluster. Der Cluster
-    stellt 400 Postfächer bereit. Ein ehemaliger Administrator hat den Cluster unter Zeitdruck aufgebaut.
+    Situation: Es ist Montag, 8:30 Uhr. Sie übernehmen einen undokumentierten Cluster mit 400 Postfächern. Ein
+    ehemaliger Administrator hat ihn unter Zeitdruck aufgebaut.
   - >-
     Aufgabe: Ermitteln und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
     betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen.
   - >-
     Hinweise: Schließen Sie die Arbeiten ab, bevor um die Mittagszeit eine Komponente ausfällt. Die Fehler und
-    die Art des Ausfalls variieren je nach Durchlauf. Wenn Sie die URL dieser Seite weitergeben, können andere
-    dieselbe Variante spielen.
+    die Art des Ausfalls variieren je nach Durchlauf.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
@@ -145,8 +144,8 @@ causes:
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
         fortsetzen“.
     takeaway: >-
-      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
-      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keinen
+      EVS. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
     question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
   stopped:
     fix:

@@ -4,14 +4,14 @@ summary: >-
   errors and the failing component vary from run to run.
 briefing:
   - >-
-    Situation: It is 8:30 AM on Monday. You have inherited another undocumented cluster. The cluster hosts 400
-    mailboxes. A former administrator built the cluster under time pressure.
+    Situation: It is 8:30 AM on Monday. You have inherited an undocumented cluster that hosts 400 mailboxes. A
+    former administrator built it under time pressure.
   - >-
     Task: Find and fix five errors in the cabling and configuration. None of the errors affects users yet, but
     each could turn a component failure into an outage.
   - >-
     Advice: Complete your work before a component fails around midday. The errors and the failing component
-    vary from run to run. To let someone else play the same variant, send them the URL of this page.
+    vary from run to run.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }

@@ -27,7 +27,7 @@ objectives:
     hints:
       - >-
         In der Clusterverwaltung sehen Sie, bei welcher Ressource ein Fehler aufgetreten ist. Die Ursache
-        finden Sie im Systemprotokoll des betroffenen Knotens.
+        finden Sie im Systemprotokoll oder in der Datei cluster.log des betroffenen Knotens.
       - >-
         Öffnen Sie auf NODE2 die Clusterverwaltung. Prüfen Sie die EVS1-Ressourcen in der Reihenfolge ihrer
         Abhängigkeiten: IP-Adresse, Netzwerkname, Datenträger und Exchange. Lesen Sie die ClusSvc-Ereignisse
@@ -190,7 +190,8 @@ tempting:
 lessons:
   - >-
     Ein erfolgreicher Test vor vier Tagen garantiert nicht, dass das Failover heute funktioniert. Testen Sie
-    das Failover regelmäßig, um Probleme auf dem passiven Knoten vor dem Ernstfall zu erkennen.
+    das Failover regelmäßig und nach jeder Änderung an Knoten, Speicher oder Netzwerk, um Probleme auf dem
+    passiven Knoten vor dem Ernstfall zu erkennen.
   - >-
     Ein Neustart zeigt nur, ob ein Problem weiterhin besteht, klärt aber nicht die Ursache. Außerdem steht
     der letzte funktionierende Knoten währenddessen nicht für die Diagnose zur Verfügung.

@@ -21,8 +21,8 @@ objectives:
     title: Restore mailbox access for all users
     hints:
       - >-
-        Cluster Administrator shows which resource failed. To identify the cause, check the System log on the
-        node where the resource failed.
+        Cluster Administrator shows which resource failed. To identify the cause, check the System log and
+        cluster.log on the node where the resource failed.
       - >-
         In Cluster Administrator on NODE2, check the EVS1 resources in dependency order: IP address, network
         name, disk, and Exchange. Read the ClusSvc events for the first failed resource. Is the problem
@@ -152,7 +152,8 @@ tempting:
 lessons:
   - >-
     A successful test four days ago does not guarantee that failover works today. To find problems on the
-    passive node before they cause an outage, test failover regularly.
+    passive node before they cause an outage, test failover regularly and after every change to the nodes,
+    storage, or network.
   - >-
     A restart shows whether a problem persists, but it does not reveal the cause. While the only working
     node restarts, you cannot use it for troubleshooting.

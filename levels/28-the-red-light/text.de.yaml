@@ -10,9 +10,10 @@ briefing:
     kommen an, also kann es nichts Ernstes sein. Vielleicht laufen die Server einfach nicht mehr synchron.
     Starten Sie den anderen doch auch neu, dann sind beide auf demselben Stand.“
   - >-
-    Aufgabe: Ermitteln Sie die Ursache des Alarms und stellen Sie die Redundanz wieder her.
+    Aufgabe: Ermitteln Sie, warum NODE2 dem Cluster nicht wieder beigetreten ist, und stellen Sie die
+    Redundanz wieder her.
   - >-
-    Hinweise: Beheben Sie die Störung, bevor um 10:00 Uhr die Prüfer eintreffen.
+    Hinweise: Beheben Sie die Störung innerhalb von 45 Minuten. Danach kann NODE1 jederzeit ausfallen.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }

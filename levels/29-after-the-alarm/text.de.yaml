@@ -12,7 +12,8 @@ briefing:
     Aufgabe: Ermitteln Sie, warum der Cluster nicht startet. Stellen Sie zuerst den Postfachzugriff wieder
     her. Sorgen Sie danach wieder für Redundanz.
   - >-
-    Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails.
+    Hinweise: Die 300 Benutzer der Frühschicht warten bereits. Sobald der Cluster läuft, suchen Sie auch nach
+    Fehlern, von denen die Benutzer noch nichts merken.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q" }
@@ -134,8 +135,8 @@ causes:
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
         fortsetzen“.
     takeaway: >-
-      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
-      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keinen
+      EVS. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
     question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
 tempting:
   restarts-everything: >-

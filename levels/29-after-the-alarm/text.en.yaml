@@ -10,7 +10,8 @@ briefing:
   - >-
     Task: Find out why the cluster does not start. Restore mailbox access first, and then restore redundancy.
   - >-
-    Advice: Work quickly, because 300 users on the early shift are already waiting for their email.
+    Advice: The 300 users on the early shift are already waiting. After the cluster starts, check for problems
+    that do not affect users yet.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q" }

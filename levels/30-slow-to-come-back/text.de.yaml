@@ -9,7 +9,7 @@ briefing:
     Da darf nichts ausfallen. Falls doch, starten Sie den Server sofort neu. Ist das klar?“
   - >-
     Aufgabe: Halten Sie die Ausfallzeit so gering wie möglich. Stellen Sie außerdem sicher, dass der Cluster
-    eine weitere Störung übersteht.
+    eine weitere Störung übersteht. Nennen Sie im Störungsbericht die Ursache des ersten Ausfalls.
   - >-
     Hinweise: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft. Entscheiden
     Sie dann, wie lange Sie abwarten können.
@@ -21,8 +21,8 @@ objectives:
     title: Ersten Ausfall überstehen
     hints:
       - >-
-        Warten Sie, bis der Pager einen Alarm meldet. Prüfen Sie dann die Gruppe EVS1 in der
-        Clusterverwaltung, ohne etwas zu ändern.
+        Sobald Benutzer einen Ausfall melden, prüfen Sie die Gruppe EVS1 in der Clusterverwaltung, ohne etwas
+        zu ändern.
       - >-
         Ein Status wie „Online ausstehend“ ist kein Fehler. Der Cluster startet eine ausgefallene Ressource
         innerhalb von 15 Minuten bis zu dreimal automatisch neu. Prüfen Sie in den Ereignisprotokollen des
@@ -129,8 +129,8 @@ causes:
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
         fortsetzen“.
     takeaway: >-
-      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
-      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keinen
+      EVS. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
     question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
   stopped:
     fix:

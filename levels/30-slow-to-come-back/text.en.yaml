@@ -8,7 +8,8 @@ briefing:
     weeks. The CEO calls: “I'm about to send our biggest proposal of the year, so I need email to work. If
     anything goes wrong, restart that server immediately. Is that clear?”
   - >-
-    Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure.
+    Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure. In
+    the incident report, name the cause of the first outage.
   - >-
     Advice: Before you intervene, check whether automatic recovery is already in progress. If recovery has
     started, decide how long you can wait for it to finish.
@@ -20,7 +21,7 @@ objectives:
     title: Recover from the first outage
     hints:
       - >-
-        Wait for a pager alert. Then, in Cluster Administrator, check the EVS1 group without making any
+        As soon as users report an outage, check the EVS1 group in Cluster Administrator without making any
         changes.
       - >-
         A pending state is not an error. The cluster automatically restarts a failed resource up to three

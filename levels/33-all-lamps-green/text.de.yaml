@@ -13,7 +13,8 @@ briefing:
     Aufgabe: Ermitteln Sie, warum NODE2 den Cluster verlassen hat, und nehmen Sie den Knoten wieder in
     Betrieb.
   - >-
-    Hinweise: Derzeit können alle 400 Benutzer auf ihre Postfächer zugreifen.
+    Hinweise: Alle 400 Benutzer können auf ihre Postfächer zugreifen. Sie haben also Zeit für die Diagnose.
+    Rufen Sie einen Techniker, wenn Sie einen Fehler nicht selbst beheben können.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }

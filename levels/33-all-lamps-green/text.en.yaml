@@ -11,7 +11,8 @@ briefing:
   - >-
     Task: Find out why NODE2 left the cluster, and then return the node to service.
   - >-
-    Advice: All 400 users can currently access their mailboxes.
+    Advice: All 400 users can access their mailboxes, so you have time to investigate. If you find a fault
+    that you cannot repair yourself, call a technician.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }

@@ -7,7 +7,7 @@ briefing:
     Situation: Am Donnerstag um 6:15 Uhr finden Sie eine Notiz Ihres Kollegen K.: „Ab drei Uhr kam außerhalb
     dieses Raums niemand mehr an seine E-Mails. Ich habe Kabel umgesteckt und unter anderem Netzwerkrollen und
     Datenträgerbesitzer geändert. Das meiste habe ich wieder rückgängig gemacht. Der Router antwortet wieder,
-    also müsste alles laufen. Ich mache jetzt Feierabend.“ Die 350 Benutzer der Frühschicht können jedoch
+    aber für den Rest bin ich zu müde. Ich mache jetzt Feierabend.“ Die 350 Benutzer der Frühschicht können
     nicht auf ihre Postfächer zugreifen. Das Netzwerkteam erklärt: „Unser Router war von drei bis halb vier
     ausgefallen. Wenn es jetzt noch Probleme gibt, liegt es an euch.“
   - >-
@@ -33,8 +33,8 @@ objectives:
         abgeschaltet oder umkonfiguriert wurden.
       - >-
         Manuelle Eingriffe wie das Beenden eines Dienstes oder das Offlineschalten einer Gruppe erscheinen
-        ohne vorangehenden Fehler in den Protokollen. Öffnen Sie auf beiden Knoten das Systemprotokoll. Prüfen
-        Sie die Einträge zwischen 3:00 und 4:00 Uhr. Kontrollieren Sie auch die Geräte im Rack.
+        ohne vorangehenden Fehler in den Protokollen. Kontrollieren Sie zuerst die Geräte im Rack. Prüfen Sie
+        dann im Systemprotokoll beider Knoten die Einträge zwischen 3:00 und 4:00 Uhr.
       - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen

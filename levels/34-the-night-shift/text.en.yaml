@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: At 6:15 AM on Thursday, you find a note from your colleague K.: “Email went down at 3:00 for
     everyone outside this room. I tried changing cables, network roles, disk owners, and a few other things.
-    I've undone most of those changes. The router is responding again, so email should be fine. I'm heading
-    home.” However, the 350 users on the early shift cannot access their mailboxes. The network team says,
+    I've undone most of those changes. The router is responding again, but I'm too tired to check the rest.
+    I'm heading home.” The 350 users on the early shift cannot access their mailboxes. The network team says,
     “Our router was down from 3:00 to 3:30. Anything after that is on your end.”
   - >-
     Task: To restore mailbox access and redundancy, find and undo your colleague's remaining changes.
@@ -28,8 +28,8 @@ objectives:
         reconfigured.
       - >-
         Administrative actions, such as stopping a service or taking a group offline, appear in the logs
-        without a preceding error. On both nodes, review the System log entries from 3:00 to 4:00 AM. Also
-        inspect the devices in the rack.
+        without a preceding error. Inspect the devices in the rack first. Then, on both nodes, review the
+        System log entries from 3:00 to 4:00 AM.
       - - "{fixes:root}"
   redundancy:
     title: Restore redundancy
