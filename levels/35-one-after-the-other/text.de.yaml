@@ -92,7 +92,7 @@ causes:
   first-adapter:
     fix:
       - >-
-        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter, HBA oder Anschluss ist defekt“.
         Geben Sie NIC1 von NODE1 an. Die Reparatur dauert 20 Minuten.
     takeaway: >-
       Bleibt die Verbindungs-LED auch an einem funktionierenden Switchport dunkel, ist der Adapter defekt.

@@ -85,8 +85,8 @@ causes:
   first-adapter:
     fix:
       - >-
-        Select “Call” > “Technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
-        NODE1. The repair takes 20 minutes.
+        Select “Call” > “Technician”, and then select “A network adapter, HBA or port has failed”. Specify
+        NIC1 on NODE1. The repair takes 20 minutes.
     takeaway: >-
       If the link light stays off on a known good switch port, the adapter has failed. Request the repair
       immediately, because you have no redundancy until it is complete.

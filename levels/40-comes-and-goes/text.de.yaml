@@ -65,7 +65,7 @@ causes:
   active-adapter:
     fix:
       - >-
-        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter, HBA oder Anschluss ist defekt“.
         Geben Sie NIC1 von NODE1 an. Die Reparatur dauert 20 Minuten.
       - Verschieben Sie EVS1 nicht auf NODE1, bevor die Reparatur abgeschlossen ist.
     takeaway: >-
@@ -75,7 +75,7 @@ causes:
   passive-adapter:
     fix:
       - >-
-        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter, HBA oder Anschluss ist defekt“.
         Geben Sie NIC1 von NODE2 an. Die Reparatur dauert 20 Minuten.
       - Verschieben Sie EVS1 nicht auf NODE2, bevor die Reparatur abgeschlossen ist.
     takeaway: >-

@@ -54,16 +54,16 @@ causes:
   active-adapter:
     fix:
       - >-
-        Select “Call” > “Technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
-        NODE1. The repair takes 20 minutes.
+        Select “Call” > “Technician”, and then select “A network adapter, HBA or port has failed”. Specify
+        NIC1 on NODE1. The repair takes 20 minutes.
       - Do not move EVS1 to NODE1 until the repair is complete.
     takeaway: If a link keeps dropping on more than one switch port, the network adapter is the likely cause.
     question: Which events repeat, and what do the link lights show at those times?
   passive-adapter:
     fix:
       - >-
-        Select “Call” > “Technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
-        NODE2. The repair takes 20 minutes.
+        Select “Call” > “Technician”, and then select “A network adapter, HBA or port has failed”. Specify
+        NIC1 on NODE2. The repair takes 20 minutes.
       - Do not move EVS1 to NODE2 until the repair is complete.
     takeaway: If a link keeps dropping on more than one switch port, the network adapter is the likely cause.
     question: Which events repeat, and what do the link lights show at those times?

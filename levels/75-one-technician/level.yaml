@@ -96,7 +96,7 @@ twists:
         faults:
           - { id: standby-adapter, kind: nic, target: { kind: port, port: NODE2/nic1 }, delay: [60s, 64s] }
           - { id: port, kind: nic, target: { kind: port, port: LAN-SW1/2 }, delay: [65s, 70s] }
-          - { id: failure, kind: hang, target: { kind: ownerOfEvs }, delay: [10m30s, 10m45s] }
+          - { id: unplugged, kind: power, target: { kind: ownerOfEvs }, delay: [10m30s, 10m45s] }
       - id: router-restarts # W-17, I-27
         faults:
           - { id: hidden-dns, kind: dnsServer, target: { kind: cluster }, delay: [2s, 5s] }
@@ -192,3 +192,4 @@ causes:
     required: true
     clues: [{ kind: linkLight, name: NODE2/hba2 }]
   - { id: failure, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: unplugged, role: test, kind: powerLoss, fault: unplugged, fixed: [{ kind: nodeReady }] }

@@ -36,7 +36,7 @@ objectives:
 twists:
   both-links-down: >-
     Beide Knoten verloren die Verbindung zum öffentlichen Netzwerk. NODE1 brauchte nur einen anderen
-    Switchport, NODE2 den Techniker. Später reagierte {hit:failure|der aktive Knoten} nicht mehr.
+    Switchport, NODE2 den Techniker. Später verlor {hit:unplugged|der aktive Knoten} die Stromversorgung.
   router-restarts: >-
     Der Router wurde wie angekündigt neu gestartet. Der Techniker wurde für den DNS-Server gebraucht. Später
     reagierte {hit:failure|der aktive Knoten} nicht mehr.
@@ -137,7 +137,18 @@ causes:
       - >-
         Sobald EVS1 auf dem anderen Knoten online ist, halten Sie den Netzschalter von {hit:failure|dem
         ausgefallenen Knoten} gedrückt, bis der Server ausgeht. Drücken Sie ihn dann erneut.
+  unplugged:
+    summary: >-
+      Beide Netzkabel von {hit:unplugged|dem aktiven Knoten} wurden gezogen. Das stellte Ihre Reparaturen auf
+      die Probe.
+    fix:
+      - >-
+        Verbinden Sie an {hit:unplugged|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken
+        Sie dann den Netzschalter.
 tickets:
+  unplugged:
+    from: Haustechnik
+    says: Jemand hat hinter Ihrem Rack Kabel weggeräumt, um an die Bodenplatten zu kommen. Ich hoffe, das passt.
   dns:
     from: Helpdesk
     says: >-

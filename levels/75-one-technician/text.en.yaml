@@ -36,7 +36,7 @@ objectives:
 twists:
   both-links-down: >-
     Both nodes lost their public link. NODE1 needed only another switch port, and NODE2 needed the technician.
-    Later, {hit:failure|the active node} stopped responding.
+    Later, {hit:unplugged|the active node} lost power.
   router-restarts: >-
     The router restarted, as the network team had announced. The technician was needed for the DNS server.
     Later, {hit:failure|the active node} stopped responding.
@@ -126,7 +126,16 @@ causes:
       - >-
         When EVS1 is online on the other node, press and hold the power button on {hit:failure|the failed
         node} until the server turns off. Then press the button again.
+  unplugged:
+    summary: Both power cords of {hit:unplugged|the active node} were unplugged, which tested your repairs.
+    fix:
+      - >-
+        On {hit:unplugged|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power
+        button.
 tickets:
+  unplugged:
+    from: Facilities
+    says: Someone has tidied up the cables behind your rack to get at the floor tiles. I hope that's all right.
   dns:
     from: Help desk
     says: >-

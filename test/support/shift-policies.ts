@@ -25,9 +25,12 @@ const PORTS = ['NODE1/nic1', 'NODE2/nic1', 'NODE2/hba2'];
 
 function readEvidence({ level }: Session, world: World) {
   const sees = (clue: StateClue) => isClueVisible(level, world, { ...clue, cause: '' } as LocatedClue);
-  const darkPorts = PORTS.filter((name) => sees({ kind: 'linkLight', name }));
+  const isOff = (name: string) => sees({ kind: 'powerLight', name });
+  const darkPorts = PORTS.filter(
+    (name) => sees({ kind: 'linkLight', name }) && !isOff(name.split('/')[0] ?? ''),
+  );
   const linkedNodes = ['NODE1', 'NODE2'].filter(
-    (name) => !darkPorts.includes(`${name}/nic1`) && !sees({ kind: 'screen', name }),
+    (name) => !darkPorts.includes(`${name}/nic1`) && !sees({ kind: 'screen', name }) && !isOff(name),
   );
   const fails = (line: string, lacks?: string) =>
     linkedNodes.some((computer) => sees({ kind: 'command', computer, line, ...(lacks && { lacks }) }));
