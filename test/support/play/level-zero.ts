@@ -35,7 +35,7 @@ export async function completeLevelZero(screen: Screen, afterFirstStep = async (
 /** Completes level 00, and checks its closing messages and that the debrief shows the same downtime. */
 export async function playLevelZero(page: Page, afterFirstStep?: () => Promise<void>): Promise<void> {
   await completeLevelZero(page, afterFirstStep);
-  await page.getByText('NODE1 failed, and NODE2 took over automatically.').first().waitFor();
+  await page.getByText('NODE2 took over from NODE1 automatically.').first().waitFor();
   await currentObjective(page).getByText('You have met all objectives.').waitFor();
   await page.getByText('You completed the level.').first().waitFor();
   const shown = await page.locator('.top-value dd').filter({ hasText: 'user-min' }).textContent();

@@ -5,6 +5,7 @@ import type { PagerMessage } from '../../../src/app/game/pager/pager-messages.ts
 import { sortMessagesForDisplay } from '../../../src/app/game/pager/sort-messages.ts';
 import { findMilestone, type Milestone } from '../../../src/app/play/room/milestones/milestones.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
+import { startVariant } from '../../support/level-variants.ts';
 
 /** Calls `prepare`, plays the reference solution and returns the milestones reached. */
 function collectMilestones(
@@ -30,6 +31,15 @@ describe('milestones', () => {
     expect(mail).toMatchObject({ kind: 'firstMail', evs: 'EVS1' });
     expect(failover).toEqual({ kind: 'held', hit: 'NODE1', taker: 'NODE2' });
     expect(more).toEqual([]);
+  });
+
+  test('exclude a restart on the same node', () => {
+    const session = startVariant('30-slow-to-come-back', 'service-hangs');
+    const found: (Milestone | null)[] = [];
+    session.subscribe(({ world, events }) => found.push(findMilestone(world, events)));
+    session.advanceTo(ms(minutes(20)));
+    expect(session.frame().world.goal.objectives[0]?.metAt).not.toBeNull();
+    expect(found.filter((one) => one?.kind === 'held')).toEqual([]);
   });
 
   test('exclude a failover in which the trainee intervened', () => {

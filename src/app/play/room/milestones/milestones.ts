@@ -31,10 +31,15 @@ const isFirstConnection = (world: World, { id }: DomainEvent): boolean =>
 function findAutomaticFailover(world: World, objective: string): Milestone | null {
   const predicate = world.goal.objectives.find(({ id }) => id === objective)?.predicate;
   if (predicate?.kind !== 'faultSurvived') return null;
-  const { hit, taker } = getFaultTargetAndNewOwner(world, predicate.fault);
+  const { taker } = getFaultTargetAndNewOwner(world, predicate.fault);
   const struckAt = world.entities.fault[`fault:${predicate.fault}`]?.strikesAt ?? world.now;
   const restored = world.events.find(({ type, at }) => type === 'users.restored' && at > struckAt);
-  if (hit === null || taker === null || restored === undefined) return null;
+  if (taker === null || restored === undefined) return null;
+  // A fault can hit a port or a process, and a group can restart on the same node without a failover.
+  const [hit] = world.events.flatMap(({ type, data, at }) =>
+    type === 'group.failingOver' && at >= struckAt && at <= restored.at ? data.from : [],
+  );
+  if (hit === undefined || hit === taker) return null;
   const hadHelp = world.events.some(
     ({ type, at }) => type === 'command.accepted' && at >= struckAt && at <= restored.at,
   );
