@@ -79,6 +79,7 @@ const tones = {
   'year.workStarted': 'info',
   'year.workEnded': 'info',
   'year.workAborted': 'warning',
+  'year.workOvertaken': 'warning',
   'year.workFailed': 'warning',
   'shift.proposed': 'info',
   'shift.problemReported': 'warning',

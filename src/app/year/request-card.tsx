@@ -124,9 +124,9 @@ function Answers({
   const answer = (choice: ProposalAnswer) => {
     const { request } = proposal;
     const willRevise = choice === 'never' && !request.isSafe && isRevisable(world, request);
-    submitWithFeedback(session, toAnswerCommand(proposal, choice), () =>
-      t(`request.reply.${willRevise ? 'revise' : choice}`),
-    );
+    const isLate = choice === 'window' && findMaintenanceWindow(world.now).from > request.dueAt;
+    const reply = willRevise ? 'revise' : isLate ? 'lateWindow' : choice;
+    submitWithFeedback(session, toAnswerCommand(proposal, choice), () => t(`request.reply.${reply}`));
     onAnswer();
   };
   return (

@@ -86,7 +86,9 @@ function describeRequest(proposal: RequestedProposal, isOver: boolean): readonly
     hasSetback ? t(`year:story.request.${progress}`) : '',
     isOver ? t(`year:story.request.${assessment}`) : '',
     isOver && assessment === 'needless' ? t(`proposals:change.${id}.needless`) : '',
-    isOver && assessment === 'unsafe' ? t(`proposals:change.${id}.lesson`) : '',
+    (isOver || proposal.state === 'refused') && assessment === 'unsafe'
+      ? t(`proposals:change.${id}.lesson`)
+      : '',
   ];
 }
 

@@ -113,6 +113,7 @@ export function enforceNotice(tx: Tx, event: QueuedEvent): void {
   if (request.progress === 'waiting') {
     tx.cancel('year', `work:${id}`);
     updateRequest(tx, proposal, { progress: 'overtaken' });
+    tx.emit('year.workOvertaken', id, { proposal: id }, 'warning');
   }
   const [fault] = listPossibleFaults(tx.world, proposalSpecs[id].fault).flatMap(
     (failure) => beginIncident(tx, failure, { source: 'proposal', proposal: id }) ?? [],

@@ -26,6 +26,7 @@ export interface ProductionEvents {
   'year.workEnded': { proposal: string };
   /** The trainee has brought a virtual server online during the test. */
   'year.workAborted': { proposal: string };
+  'year.workOvertaken': { proposal: string };
   /** The change has caused a fault, and the colleague offers a rollback. */
   'year.workFailed': { proposal: string };
   /** The last maintenance window before a change is due has opened. */

@@ -47,7 +47,7 @@ const STAGES =
 const QUESTIONS = /^(year\.(reviewOpened|lastWindow|proposed|requestRevised|workFailed)|shift\.proposed)$/;
 /** News that gives the trainee something to do, unless they are waiting for something else. */
 const NEWS =
-  /^(objective\.met|year\.outsideFailureEnded|ups\.powerRestored|site\.restored|node\.quarantineEnded)$/;
+  /^(objective\.met|year\.(outsideFailureEnded|workEnded)|ups\.powerRestored|site\.restored|node\.quarantineEnded)$/;
 
 /** A skip continues past a failure that affects nobody if its message arrives within this time. */
 const ALERT_DELAY_MS = minutes(1);

@@ -81,6 +81,13 @@ describe('the answer to a change request', () => {
     );
   });
 
+  it('makes Tom report that the deadline has overtaken a deferred change', () => {
+    const session = startAtRequest('resetPassword', 'urgent');
+    answer(session, 'window');
+    session.advanceTo(ms(getLatest(session).request.dueAt + minutes(1)));
+    expect(listTitles(session)).toContain('Tom’s change comes too late');
+  });
+
   it('counts as a refusal if it does not come in time', () => {
     const session = startAtRequest('resetPassword', 'urgent');
     wait(session, getLatest(session).request.dueAt + hours(1) - worldOf(session).now);
