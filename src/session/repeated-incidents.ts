@@ -3,8 +3,8 @@ import type { CompiledLevel } from '#levels';
 import { drawVariants } from './instantiate-level.ts';
 
 /**
- * Whether a seed gives a shift two incidents of the same kind. A transient fault is not an incident, and the faults
- * of one variant were chosen to go together.
+ * Whether a seed gives a shift two incidents of the same kind. A transient fault is not an incident, and the
+ * faults of one variant were chosen to go together.
  */
 export function hasRepeatedIncident({ setup, twists = [] }: CompiledLevel, seed: number): boolean {
   if (!isShift(setup)) return false;

@@ -47,8 +47,8 @@ function checkEstimate({ at }: StatusUpdate, promisedMs: number, restoredAt: num
 }
 
 /**
- * An estimate is settled when service returns or the time is up. Any other answer is settled only after the next
- * outage or the shift, so that the manager's reaction cannot replace a diagnosis.
+ * An estimate is settled when service returns or the time is up. Any other answer is settled only after the
+ * next outage or the shift, so that the manager's reaction cannot replace a diagnosis.
  */
 function checkUpdate(
   update: StatusUpdate,

@@ -241,9 +241,9 @@ function listLabPages(levelId: string): readonly PageId[] {
 }
 
 /**
- * Returns the pages for unsafe acts and a case's causes or a lab's subject, then for the run's weaknesses, faults and
- * other events, and finally a general page. The causes stay hidden while the run is in progress. A lab's faults only
- * test its subject, so they have no pages.
+ * Returns the pages for unsafe acts and a case's causes or a lab's subject, then for the run's weaknesses,
+ * faults and other events, and finally a general page. The causes stay hidden while the run is in progress. A
+ * lab's faults only test its subject, so they have no pages.
  */
 export function recommendPagesForRun(
   world: World,

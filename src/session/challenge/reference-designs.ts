@@ -7,7 +7,9 @@ export interface ReferenceDesign {
   readonly design: Design;
 }
 
-/** Lists the designs that a challenge's reference solution and its alternatives load, including the records. */
+/**
+ * Lists the designs that a challenge's reference solution and its alternatives load, including the records.
+ */
 export function listKnownDesigns({
   reference,
   alternatives = [],

@@ -8,8 +8,8 @@ import type { Finding } from './finding-types.ts';
 import { getWorldAt } from './list-fixes.ts';
 
 /**
- * Finds the call that kept the technician from the repair with which the reference solution begins. It counts only
- * if that repair was already needed, and users were down between the end of the visit and the repair.
+ * Finds the call that kept the technician from the repair with which the reference solution begins. It counts
+ * only if that repair was already needed, and users were down between the end of the visit and the repair.
  */
 export function findWrongRepairOrder(session: Session): Finding | null {
   const [step] = getReferenceRun(session)?.commands ?? [];

@@ -197,7 +197,10 @@ class RoutePlayer {
     if (!trial.attempt(works) && !trial.attempt(worksLater)) trial.give(command, purpose);
   }
 
-  /** Corrects the resources that this step and the earlier ones create, because a later step can depend on them. */
+  /**
+   * Corrects the resources that this step and the earlier ones create, because a later step can depend on
+   * them.
+   */
   private correctResources(step: RunStep): void {
     const { trial, solution } = this;
     for (const earlier of solution.slice(0, solution.indexOf(step) + 1)) {

@@ -2,8 +2,8 @@ import type { Command, CommandOf, World } from '#domain';
 import { findGroupByName, findResourceByName, resourceState } from '#domain/selectors';
 
 /**
- * Lists the commands that correct a resource which the trainee created with the solution's name, but with another
- * type or in another group. A type cannot be changed, so such a resource is deleted.
+ * Lists the commands that correct a resource which the trainee created with the solution's name, but with
+ * another type or in another group. A type cannot be changed, so such a resource is deleted.
  */
 export function correctResource(world: World, wanted: CommandOf<'createResource'>): readonly Command[] {
   const { resource, group } = wanted;

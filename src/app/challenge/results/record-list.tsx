@@ -5,7 +5,9 @@ import { type DesignRecord, getChallengeRules, listDesignRecords, listKnownDesig
 import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts';
 import { useDesignScores } from './use-design-test.ts';
 
-/** Compares a gold design with the cheapest and the most reliable known designs, and shows only their scores. */
+/**
+ * Compares a gold design with the cheapest and the most reliable known designs, and shows only their scores.
+ */
 export function RecordList(props: {
   readonly level: CompiledLevel;
   readonly scores: DesignScores;

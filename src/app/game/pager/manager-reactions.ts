@@ -15,8 +15,8 @@ const reactionTones: Readonly<Record<StatusOutcome['outcome'], PagerSeverity>> =
 };
 
 /**
- * Lists the manager's reactions to status updates that have proved true or false. A missed estimate belongs to its
- * outage, so that it is outdated when service returns. Any other reaction belongs to the update.
+ * Lists the manager's reactions to status updates that have proved true or false. A missed estimate belongs
+ * to its outage, so that it is outdated when service returns. Any other reaction belongs to the update.
  */
 export const listReactions = (world: Parameters<typeof listStatusOutcomes>[0]) =>
   listStatusOutcomes(world).flatMap(({ update, at, outcome, minutes }) => {

@@ -4,8 +4,8 @@ import { listAnswers } from './status-updates.ts';
 
 /**
  * Sorts messages newest first. The latest report of an ongoing outage is pinned to the top, unless the newest
- * message is urgent. In a shift, which passes its `updates`, the manager's questions and the tickets stay ahead of
- * all but the newest message until they are answered.
+ * message is urgent. In a shift, which passes its `updates`, the manager's questions and the tickets stay
+ * ahead of all but the newest message until they are answered.
  */
 export function sortMessagesForDisplay(
   messages: readonly PagerMessage[],

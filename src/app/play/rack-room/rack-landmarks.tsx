@@ -4,7 +4,10 @@ import type { RackScene } from '#rack/scene';
 /** The camera moves on every frame of a glide, but messages do not need to follow it that closely. */
 const UPDATE_MS = 100;
 
-/** Marks the devices, name plates, spares cart and office with invisible elements, so that messages can avoid them. */
+/**
+ * Marks the devices, name plates, spares cart and office with invisible elements, so that messages can avoid
+ * them.
+ */
 export function RackLandmarks({ scene }: { readonly scene: RackScene }) {
   const [landmarks, setLandmarks] = useState(() => scene.listLandmarks());
   useEffect(() => {

@@ -152,7 +152,9 @@ export interface Evidence {
 
 export const incidentStatuses = ['investigating', 'identified', 'monitoring', 'resolved'] as const;
 
-/** The answers that a status update can give, by the question that the caller asked. The first makes no claim. */
+/**
+ * The answers that a status update can give, by the question that the caller asked. The first makes no claim.
+ */
 export const answersByQuestion = {
   status: incidentStatuses,
   estimate: ['noEstimate', 'within2', 'within5', 'within10', 'within30'],

@@ -25,8 +25,8 @@ interface ReplyProps {
 }
 
 /**
- * Shows the answer to a pager message, and a button that sends one. The manager responds to an answer and holds
- * the trainee to it, whereas a ticket can be updated as often as its status changes.
+ * Shows the answer to a pager message, and a button that sends one. The manager responds to an answer and
+ * holds the trainee to it, whereas a ticket can be updated as often as its status changes.
  */
 export function PagerReply(props: ReplyProps & { readonly canReply: boolean }) {
   const { t } = useTranslation('incident');
