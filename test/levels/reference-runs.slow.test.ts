@@ -101,8 +101,14 @@ describe.each(listBuiltInLevelIds())('the reference solution of %s', (id) => {
   if (causes === undefined) return;
 
   it('has a cause for each variant, and a root cause that a report can name', () => {
-    const variants = (level.twists ?? []).flatMap(({ from }) => from.map((variant) => variant.id));
-    expect(variants.filter((variant) => !causes.some((cause) => cause.for === variant))).toEqual([]);
+    const unexplained = (level.twists ?? [])
+      .flatMap(({ from }) => from)
+      .filter(({ id: variant, faults }) =>
+        causes.every((cause) =>
+          cause.for === undefined ? faults.every(({ id }) => id !== cause.fault) : cause.for !== variant,
+        ),
+      );
+    expect(unexplained.map((variant) => variant.id)).toEqual([]);
     const { world } = run.frame();
     const offered = listIncidentComponents(world).map(({ name }) => name);
     const roots = world.goal.incident?.causes.filter(({ role }) => role === 'root') ?? [];
