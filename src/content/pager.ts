@@ -78,6 +78,7 @@ const tones = {
   'year.requestRevised': 'info',
   'year.workStarted': 'info',
   'year.workEnded': 'info',
+  'year.requestExpired': 'warning',
   'year.workAborted': 'warning',
   'year.workOvertaken': 'warning',
   'year.workFailed': 'warning',

@@ -89,7 +89,9 @@ export function reviseRequest(tx: Tx, event: QueuedEvent): void {
 }
 
 export function expireRequest(tx: Tx, event: QueuedEvent): void {
-  updateRequest(tx, assertDefined(findRequest(tx.world, event.id)), {}, 'expired');
+  const proposal = assertDefined(findRequest(tx.world, event.id));
+  updateRequest(tx, proposal, {}, 'expired');
+  tx.emit('year.requestExpired', proposal.id, { proposal: proposal.id }, 'warning');
 }
 
 export function answerRequest(tx: Tx, proposal: RequestedProposal, answer: ProposalAnswer): void {

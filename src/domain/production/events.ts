@@ -25,6 +25,7 @@ export interface ProductionEvents {
   'year.workStarted': { minutes: number };
   'year.workEnded': { proposal: string };
   /** The trainee has brought a virtual server online during the test. */
+  'year.requestExpired': { proposal: string };
   'year.workAborted': { proposal: string };
   'year.workOvertaken': { proposal: string };
   /** The change has caused a fault, and the colleague offers a rollback. */

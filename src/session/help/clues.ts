@@ -54,6 +54,8 @@ export type Symptom =
   | { readonly kind: 'wrongGroup' | 'wrongType'; readonly resource: string }
   /** A year's announced change, a colleague's proposal or the report of a cause is open. */
   | { readonly kind: 'change' | 'proposal' | 'report' }
+  /** Users have reported a problem that is not an outage. */
+  | { readonly kind: 'complaint' }
   /** The colleague has the virtual servers offline, or offers to roll back a change that has failed. */
   | { readonly kind: 'colleagueWork' | 'rollback' }
   | { readonly kind: 'battery'; readonly name: string };
@@ -152,6 +154,11 @@ function listYearTasks(world: World): readonly Symptom[] {
   return findOpenChange(world) === undefined ? [] : [{ kind: 'change' }];
 }
 
+const listComplaints = (world: World): readonly Symptom[] =>
+  world.year !== undefined && rows(world, 'evs').some(({ complaints }) => complaints !== undefined)
+    ? [{ kind: 'complaint' }]
+    : [];
+
 const listRollbackOffers = ({ year }: World): readonly Symptom[] =>
   year?.proposals.some(({ request }) => request?.progress === 'failed') ? [{ kind: 'rollback' }] : [];
 
@@ -189,7 +196,7 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
       ? [{ kind: 'colleagueWork' }]
       : [
           ...listRollbackOffers(world),
-          ...outage,
+          ...(outage.length > 0 ? outage : listComplaints(world)),
           ...listDischargingUnits(world),
           ...open.slice(0, 1),
           ...listYearTasks(world),

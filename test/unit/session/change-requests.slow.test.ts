@@ -92,6 +92,7 @@ describe('the answer to a change request', () => {
     const session = startAtRequest('resetPassword', 'urgent');
     wait(session, getLatest(session).request.dueAt + hours(1) - worldOf(session).now);
     expect(getLatest(session).state).toBe('expired');
+    expect(worldOf(session).events.map(({ type }) => type)).toContain('year.requestExpired');
     expect(listYearIncidents(worldOf(session))).toMatchObject([{ outageAt: expect.any(Number) }]);
     expect(getNotes(session)).toContain('Another team acted on its notice');
   });
@@ -218,4 +219,15 @@ it.each([1, 2, 3])('year %i calls for every answer, and the best ones prevent ev
 it('does not mention Windows Service Pack 2 before its release', () => {
   const session = playYear(startYear(1, { proposals: ['networkDriver'] }), scriptedOperator, 2 * QUARTER_MS);
   expect(listRequests(session)[0]?.at).toBeGreaterThan(QUARTER_MS);
+});
+
+it('Help reports a complaint in a year, although nobody is down', () => {
+  const session = startAtRequest('dynamicWins', 'needless');
+  answer(session, 'never');
+  session.submit(
+    { type: 'injectFault', fault: 'memoryFragmented', target: { kind: 'cluster' } },
+    'instructor',
+  );
+  wait(session, minutes(5));
+  expect(getClues(session, null, null)?.symptoms[0]).toEqual({ kind: 'complaint' });
 });
