@@ -239,6 +239,7 @@ activities:
     minutes: 25
     realTime: true
     answerHint: false
+  - { lab: 75-one-technician, day: 5, minutes: 25, optional: true, weight: 0 }
   - { lab: 40-comes-and-goes, day: 5, start: "09:40", minutes: 30, realTime: true, answerHint: false }
   - lab: 37-half-an-hour
     day: 5

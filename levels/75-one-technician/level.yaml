@@ -120,6 +120,18 @@ twists:
           - { id: dns, kind: dnsServer, target: { kind: cluster }, delay: [2s, 5s] }
           - { id: adapter, kind: nic, target: { kind: port, port: NODE1/nic1 }, delay: [65s, 70s] }
 
+  # A later distraction that needs no action (W-21, F2-64).
+  - draw: 1
+    from:
+      - id: noise-controller-a
+        faults: [{ id: noise, kind: nic, target: { kind: port, port: ARRAY1/a0 }, delay: [7m, 8m], flapping: { bad: 15s, good: 1s, times: 1 } }]
+      - id: noise-controller-b
+        faults: [{ id: noise, kind: nic, target: { kind: port, port: ARRAY1/b0 }, delay: [7m, 8m], flapping: { bad: 15s, good: 1s, times: 1 } }]
+      - id: noise-mta
+        faults: [{ id: noise, kind: mtaAlert, target: { kind: cluster }, delay: [7m, 8m] }]
+      - id: noise-restart
+        colleagues: [{ id: noise, do: { type: setGroupProperties, group: Cluster Group, description: Restart due }, delay: [7m, 8m] }]
+
 # A cause applies only in the variants that have its fault.
 causes:
   - id: adapter
@@ -193,3 +205,7 @@ causes:
     clues: [{ kind: linkLight, name: NODE2/hba2 }]
   - { id: failure, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: unplugged, role: test, kind: powerLoss, fault: unplugged, fixed: [{ kind: nodeReady }] }
+  - { id: noise-controller-a, for: noise-controller-a, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
+  - { id: noise-controller-b, for: noise-controller-b, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
+  - { id: noise-mta, for: noise-mta, role: noise, kind: falseAlarm, components: [NODE1, NODE2], fault: noise }
+  - { id: noise-restart, for: noise-restart, role: noise, kind: falseAlarm, components: [NODE1, NODE2], fault: noise }

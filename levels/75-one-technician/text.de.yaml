@@ -48,6 +48,12 @@ twists:
   dns-blocks-failover: >-
     Ohne DNS konnte das Failover nicht gelingen. Der DNS-Server musste deshalb vor dem Netzwerkadapter
     repariert werden.
+  noise-controller-a: >-
+    Ein Port an Controller A von ARRAY1 fiel 15 Sekunden lang aus. Ein Eingriff war nicht nötig.
+  noise-controller-b: >-
+    Ein Port an Controller B von ARRAY1 fiel 15 Sekunden lang aus. Ein Eingriff war nicht nötig.
+  noise-mta: Die Überwachung meldete den MTA auf dem passiven Knoten als beendet. Das ist so vorgesehen.
+  noise-restart: Tom schlug vor, beide Knoten neu zu starten. Das hätte nur einen weiteren Ausfall verursacht.
 causes:
   adapter:
     summary: Der Adapter für das öffentliche Netzwerk in NODE1 fiel aus.
@@ -183,6 +189,19 @@ tickets:
     says: >-
       Der Kunde wollte noch eine Änderung, und jetzt hängt Outlook. Bitte sagen Sie mir, dass das schnell
       geht.
+  noise-controller-a:
+    from: Speicherteam
+    says: Controller A hat einen Portfehler gemeldet, der aber schon wieder verschwunden ist.
+  noise-controller-b:
+    from: Speicherteam
+    says: Ein Port an Controller B war kurz weg. Jetzt ist er wieder da.
+  noise-mta:
+    from: Tom, Ihr Kollege
+    says: Laut Überwachung ist der MTA auf einem Knoten beendet. Hängt das zusammen? Soll ich ihn starten?
+  noise-restart:
+    from: Tom, Ihr Kollege
+    says: >-
+      Die Knoten laufen seit drei Wochen. Ich habe einen Neustart für beide vorgemerkt. Machen wir das gleich?
 tempting:
   repairs-path-first: >-
     Der Speicheralarm kam zuerst, aber NODE2 hatte noch einen zweiten Pfad. Während der Techniker daran

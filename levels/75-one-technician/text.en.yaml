@@ -47,6 +47,10 @@ twists:
   failover-off: The cluster did not attempt a failover, so EVS1 had to be moved manually.
   dns-blocks-failover: >-
     The failover could not succeed without DNS, so the DNS server had to be repaired before the adapter.
+  noise-controller-a: A port on controller A of ARRAY1 was down for 15 seconds. No action was required.
+  noise-controller-b: A port on controller B of ARRAY1 was down for 15 seconds. No action was required.
+  noise-mta: Monitoring reported the MTA as stopped on the passive node, which is by design.
+  noise-restart: Tom suggested restarting both nodes. That would only have caused another outage.
 causes:
   adapter:
     summary: The public network adapter in NODE1 failed.
@@ -167,6 +171,18 @@ tickets:
   failure:
     from: Jan Peters, Sales
     says: The customer wanted one more change, and now Outlook is frozen. Please tell me this is quick.
+  noise-controller-a:
+    from: Storage team
+    says: Controller A reported a port error, but it has already cleared.
+  noise-controller-b:
+    from: Storage team
+    says: A port on controller B dropped for a moment. It's back now.
+  noise-mta:
+    from: Tom, your colleague
+    says: Monitoring says that the MTA is stopped on one node. Is that related? Should I start it?
+  noise-restart:
+    from: Tom, your colleague
+    says: The nodes have been up for three weeks. I've made a note to restart both. Should we do it now?
 tempting:
   repairs-path-first: >-
     The storage alert came first, but NODE2 still had a second path. While the technician worked on it, the

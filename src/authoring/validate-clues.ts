@@ -20,6 +20,14 @@ interface Observation {
   readonly cause: IncidentCause;
 }
 
+/** Lists the causes that can occur in a run. A cause that variants share needs one that has its fault. */
+export function listPossibleCauses({ setup }: CompiledLevel): readonly CauseSetup[] {
+  const { causes = [], faults, colleagues = [] } = setup;
+  return causes.filter(
+    ({ fault }) => fault === undefined || [...faults, ...colleagues].some(({ id }) => id === fault),
+  );
+}
+
 /**
  * Checks that every root and contributing cause has a clue, and that every clue is visible at some time
  * before the reference solution fixes its cause. Each cause is checked on the first seed that includes it.
@@ -28,10 +36,8 @@ export function findClueProblems(level: CompiledLevel): readonly ValidationFindi
   const findings: ValidationFinding[] = [];
   let unchecked = level.setup.causes ?? [];
   for (let seed = 1; seed <= MAX_SEED && unchecked.length > 0; seed++) {
-    const { causes: included = [], faults, colleagues = [] } = instantiateLevel(level, seed).setup;
-    const canOccur = ({ fault }: CauseSetup) =>
-      fault === undefined || [...faults, ...colleagues].some(({ id }) => id === fault);
-    const causes = unchecked.filter((cause) => included.includes(cause) && canOccur(cause));
+    const included = listPossibleCauses(instantiateLevel(level, seed));
+    const causes = unchecked.filter((cause) => included.includes(cause));
     unchecked = unchecked.filter((cause) => !causes.includes(cause));
     if (causes.length > 0) findings.push(...findClueProblemsInRun(level, seed, causes));
   }

@@ -6,7 +6,7 @@ import { retentionDaysSchema } from './retention.ts';
 import { traineeDetailsSchema } from './roster.ts';
 import { teamSizes } from './team/roles.ts';
 
-export const MAX_COURSE_ACTIVITIES = 80;
+export const MAX_COURSE_ACTIVITIES = 100;
 export const MAX_QUIZ_QUESTIONS = 60;
 export const MAX_ATTEMPT_LIMIT = 100;
 export const MAX_WEIGHT = 100;

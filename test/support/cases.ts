@@ -4,6 +4,7 @@ import { isWrappingUp, listCauseComponents } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, getLevelActivity, instantiateLevel, type Session } from '#session';
+import { listPossibleCauses } from '../../src/authoring/validate-clues.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { play, type Solution, solutionOf } from './class/solution.ts';
 
@@ -15,7 +16,7 @@ export const caseIds = readdirSync(new URL('../../levels/', import.meta.url)).fi
 /** Returns the first seed whose run includes the cause. */
 export function findSeedWithCause(level: CompiledLevel, causeId: string): number {
   for (let seed = 1; seed <= 1000; seed++)
-    if (instantiateLevel(level, seed).setup.causes?.some(({ id }) => id === causeId)) return seed;
+    if (listPossibleCauses(instantiateLevel(level, seed)).some(({ id }) => id === causeId)) return seed;
   throw new Error(`No seed of ${level.id} includes the cause ${causeId}.`);
 }
 

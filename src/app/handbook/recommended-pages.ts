@@ -2,7 +2,7 @@ import type { CauseKind, DomainEvent, IncidentCause, UnsafeAct, WeaknessId, Worl
 import { listUnsafeActs } from '#domain';
 import { eventsSinceRunStart, findFaultSpec } from '#domain/selectors';
 import { findTopicOfLevel } from '../platform/progress/find-topic.ts';
-import { LABS_BY_PAGE } from '../platform/progress/topic-labs.ts';
+import { LABS_BY_PAGE } from '../platform/progress/labs-by-page.ts';
 import { TOPICS } from '../platform/progress/topics.ts';
 import { isPageAbout } from './page-generation.ts';
 import { handbookPages, type PageId } from './pages.ts';

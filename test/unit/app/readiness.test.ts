@@ -16,9 +16,9 @@ import {
   recordExamReview,
   recordRevealedKeys,
 } from '../../../src/app/platform/progress/answer-history.ts';
+import { LABS_BY_PAGE } from '../../../src/app/platform/progress/labs-by-page.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
 import { assessQuestion, assessReadiness } from '../../../src/app/platform/progress/readiness.ts';
-import { LABS_BY_PAGE } from '../../../src/app/platform/progress/topic-labs.ts';
 import { createQuestions, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const withPage = (index: number) => ({

@@ -3,9 +3,10 @@ import { expect, it } from 'vitest';
 import { handbookPages } from '../../../src/app/handbook/pages.ts';
 import { recordAnswerEvent } from '../../../src/app/platform/progress/answer-history.ts';
 import { levelsInTeachingOrder as levels } from '../../../src/app/platform/progress/course-order.ts';
+import { LABS_BY_PAGE } from '../../../src/app/platform/progress/labs-by-page.ts';
 import { emptyProgress } from '../../../src/app/platform/progress/progress.ts';
 import { assessObjective } from '../../../src/app/platform/progress/readiness.ts';
-import { findLabForQuestion, LABS_BY_PAGE } from '../../../src/app/platform/progress/topic-labs.ts';
+import { findLabForQuestion } from '../../../src/app/platform/progress/topic-labs.ts';
 import { createQuestion, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const input = { bank: stock, levels, objectivesByLevel, history: emptyHistory, progress: emptyProgress };
