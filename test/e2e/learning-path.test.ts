@@ -81,7 +81,7 @@ it('an instructor presents an introduction without recording progress', async ()
   const problems = await findScreenProblems(page, 'presented introduction');
   await button(page, 'Finish').click();
   await page.getByRole('region', { name: 'Up next' }).getByText('Your first failover').waitFor();
-  await page.getByRole('region', { name: 'Module 13: On call' }).getByText('0 of 7 completed').waitFor();
+  await page.getByRole('region', { name: 'Module 13: On call' }).getByText('0 of 8 completed').waitFor();
   expect([...problems, ...pageProblems(page)]).toEqual([]);
 });
 

@@ -29,7 +29,8 @@ export async function followCoach(page: Page): Promise<string> {
 
 async function followStep(page: Page): Promise<void> {
   const coach = page.getByRole('region', { name: 'Coach' });
-  if (!(await coach.getByRole('button', { name: /Go there|Guide me|Continue/ }).isVisible())) return;
+  if (!(await coach.getByRole('button', { name: /Go there|Guide me|Continue/, disabled: false }).isVisible()))
+    return;
   await page.keyboard.press('F9');
   await waitForFrames(page);
   await advanceClock(page);
