@@ -154,7 +154,7 @@ function listYearTasks(world: World): readonly Symptom[] {
   return findOpenChange(world) === undefined ? [] : [{ kind: 'change' }];
 }
 
-const listComplaints = (world: World): readonly Symptom[] =>
+const listComplaintSymptoms = (world: World): readonly Symptom[] =>
   world.year !== undefined && rows(world, 'evs').some(({ complaints }) => complaints !== undefined)
     ? [{ kind: 'complaint' }]
     : [];
@@ -196,7 +196,7 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
       ? [{ kind: 'colleagueWork' }]
       : [
           ...listRollbackOffers(world),
-          ...(outage.length > 0 ? outage : listComplaints(world)),
+          ...(outage.length > 0 ? outage : listComplaintSymptoms(world)),
           ...listDischargingUnits(world),
           ...open.slice(0, 1),
           ...listYearTasks(world),
