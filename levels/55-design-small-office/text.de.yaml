@@ -13,12 +13,12 @@ briefing:
     erreichen den Raum nur über einen Switch mit Uplink.
   - >-
     Aufgabe: Entwerfen Sie ein System, das im Budget bleibt und die Zielvorgabe für die Ausfallzeit erfüllt.
-    Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
-    testen“. Sie können beliebig oft testen, bevor Sie einen Entwurf einreichen.
+    Kaufen und verkabeln Sie die Teile, fügen Sie auf dem Entwurfsblatt einen virtuellen Server hinzu, und
+    wählen Sie dann „Erstellen und testen“. Für die übrigen Einstellungen genügen die Standardwerte. Sie
+    können beliebig oft testen, bevor Sie einen Entwurf einreichen.
   - >-
-    Hinweise: Beginnen Sie mit zwei Servern, einem Switch, einem Speichersystem und einer PDU, denn der
-    Stromkreis hat nur vier Steckdosen. Fügen Sie dann im Entwurfsblatt einen virtuellen Server hinzu,
-    behalten Sie die übrigen Vorgaben bei und testen Sie. Lizenzen zählen zu den Kosten.
+    Hinweise: Beginnen Sie mit zwei Servern, einem Switch, einem Speichersystem und einer PDU, denn die
+    Einspeisung hat nur vier Steckdosen. Lizenzen zählen zu den Kosten.
 objectives:
   design:
     title: Einen Entwurf einreichen, der die Anforderungen erfüllt
@@ -42,7 +42,7 @@ objectives:
           die beiden anderen an die PDU.
         - >-
           Fügen Sie auf dem Entwurfsblatt einen virtuellen Server mit einem aktiven Knoten und einem
-          Reserveknoten hinzu.
+          Standbyknoten hinzu.
 designs:
   solution: Zwei Switches und eine große USV
   two-feeds: Zwei Switches und zwei Stromeinspeisungen

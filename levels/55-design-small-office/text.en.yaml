@@ -12,12 +12,11 @@ briefing:
     only through a switch that has an uplink.
   - >-
     Task: Design a system that stays within the budget and meets the downtime target. Buy and cable the parts,
-    fill in the design sheet, and then select “Build and test”. You can test as often as you like before you
-    submit a design.
+    add one virtual server on the design sheet, and then select “Build and test”. The sheet’s other settings
+    can keep their defaults. You can test as often as you like before you submit a design.
   - >-
     Advice: Start with two servers, a switch, a storage array and a PDU, because the feed has only four
-    outlets. Then add one virtual server on the design sheet, keep the other defaults, and test. Licenses
-    count toward the cost.
+    outlets. Licenses count toward the cost.
 objectives:
   design:
     title: Submit a design that meets the brief

@@ -5,12 +5,12 @@ summary: >-
 briefing:
   - >-
     Kunde: Das Lakeside Hospital hat 3.600 Outlook-Benutzer, die rund um die Uhr arbeiten. Damit eine
-    Wiederherstellung nie zu lange dauert, erlaubt eine Richtlinie höchstens 2.000 Postfächer pro
+    Wiederherstellung nie zu lange dauert, erlaubt eine Richtlinie höchstens 2.000 Postfächer pro virtuellem
     Exchange-Server.
   - >-
     Standort: Im Rechenzentrum gibt es zwei Racks, einen Domänencontroller und eine Stromeinspeisung. Der
     Strom fällt etwa viermal im Jahr für jeweils eine halbe Stunde aus. Der Speicherhersteller gewährt derzeit
-    Rabatt auf seine Spitzenmodelle.
+    Rabatt auf Speichersysteme mit Spiegelung.
   - >-
     Aufgabe: Entwerfen Sie ein System, das im Budget bleibt und die Zielvorgabe für die Ausfallzeit erfüllt.
     Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
@@ -38,15 +38,18 @@ objectives:
           einen Switch und seinen Domänencontroller an die USV an, die beiden anderen an die PDU.
         - >-
           Wählen Sie auf dem Entwurfsblatt einen Hauptknotensatz aus. Fügen Sie zwei virtuelle Server hinzu,
-          die sich den dritten Knoten als Reserve teilen.
+          die sich den dritten Knoten als Standbyknoten teilen.
 designs:
   solution: 2+1 Knoten mit Hauptknotensatz
   active-active: Aktiv/Aktiv mit gespiegeltem Speicher
 lessons:
   - >-
     Ein Aktiv/Aktiv-Paar spart einen Knoten, unterstützt aber nur 1.900 Benutzer pro Knoten und insgesamt vier
-    Speichergruppen. In einem N+1-Cluster teilen sich mehrere virtuelle Server einen passiven Knoten. Paare
-    kosten mehr und überstehen keinen zusätzlichen Einzelausfall.
+    Speichergruppen. In einem N+1-Cluster teilen sich mehrere virtuelle Server einen passiven Knoten.
   - >-
     Ab drei Knoten kann jeder Knoten nur einen virtuellen Server hosten. Trennt ein Ausfall, etwa der eines
     Switches, zwei Knoten vom Netzwerk, bleibt für einen virtuellen Server möglicherweise kein Knoten übrig.
+  - >-
+    Zusätzliche Knoten schützen den gemeinsamen Speicher nicht. Ein Hauptknotensatz beseitigt die Abhängigkeit
+    vom Quorumdatenträger, doch nur mit einem Spiegel bleiben die Postfächer verfügbar, wenn das
+    Speichersystem ausfällt.

@@ -5,11 +5,11 @@ summary: >-
 briefing:
   - >-
     Customer: Lakeside Hospital has 3,600 Outlook users who work around the clock. So that a restore never
-    takes too long, its policy allows no more than 2,000 mailboxes on one Exchange server.
+    takes too long, its policy allows no more than 2,000 mailboxes on one Exchange Virtual Server.
   - >-
     Site: The data center has two racks, one domain controller and one building power feed. The power fails
-    about four times a year, for half an hour each time. The storage vendor is offering a discount on its
-    high-end arrays.
+    about four times a year, for half an hour each time. The storage vendor is offering a discount on arrays
+    that support mirroring.
   - >-
     Task: Design a system that stays within the budget and meets the downtime target. Buy and cable the parts,
     fill in the design sheet, and then select “Build and test”. You can test as often as you like before you
@@ -42,8 +42,10 @@ designs:
 lessons:
   - >-
     An active/active pair saves a node, but it supports only 1,900 users on each node and four storage groups
-    in all. An N+1 cluster shares one passive node among several virtual servers. Pairs cost more and survive
-    no additional single failure.
+    in all. An N+1 cluster shares one passive node among several virtual servers.
   - >-
     With three or more nodes, each node can host only one virtual server. A failure that cuts off two nodes,
     such as that of a switch, can therefore leave a virtual server without a node.
+  - >-
+    Additional nodes do not protect the shared storage. A majority node set removes the dependency on the
+    quorum disk, but only a mirror keeps the mailboxes available when the array fails.

@@ -9,7 +9,7 @@ briefing:
   - >-
     Standort: Im Serverraum gibt es zwei Racks, einen Domänencontroller und eine Stromeinspeisung. Der Campus
     hat ein eigenes Kraftwerk, daher fällt der Strom nur etwa alle zwei Jahre aus. Allerdings stören
-    Bauarbeiten häufig die gewöhnlichen Uplinks.
+    Bauarbeiten häufig die Uplinks einfacher LAN-Switches.
   - >-
     Aufgabe: Entwerfen Sie ein System, das im Budget bleibt und die Zielvorgabe für die Ausfallzeit erfüllt.
     Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
@@ -31,8 +31,9 @@ objectives:
           Kaufen Sie zwei Uplink-Switches, verbinden Sie sie miteinander, und schließen Sie jeden Knoten an
           beide an.
         - >-
-          Schließen Sie an jeden Switch einen Front-End-Server und einen Domänencontroller an. Versorgen Sie
-          alle Geräte über eine PDU.
+          Schließen Sie an jeden Switch einen Front-End-Server und einen Domänencontroller an. Der
+          Netzwerklastenausgleich wird beim Erstellen automatisch eingerichtet. Versorgen Sie alle Geräte über
+          eine PDU.
 designs:
   solution: Zwei Switches ohne USV
   core-switch: Ein Core-Switch und eine kleine USV

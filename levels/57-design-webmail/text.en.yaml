@@ -8,7 +8,7 @@ briefing:
   - >-
     Site: The server room has two racks, one domain controller and one building power feed. The campus has its
     own power plant, so the power fails only about once in two years. However, construction work often
-    disrupts the ordinary network uplinks.
+    disrupts the uplinks of ordinary LAN switches.
   - >-
     Task: Design a system that stays within the budget and meets the downtime target. Buy and cable the parts,
     fill in the design sheet, and then select “Build and test”. You can test as often as you like before you
@@ -27,8 +27,8 @@ objectives:
           Build a two-node cluster with one virtual server. Give each node two network cards and an HBA.
         - Buy two uplink switches, connect them to each other, and connect each node to both.
         - >-
-          Connect one front-end server and one domain controller to each switch. Power everything from one
-          PDU.
+          Connect one front-end server and one domain controller to each switch. The build configures Network
+          Load Balancing automatically. Power everything from one PDU.
 designs:
   solution: Two switches without a UPS
   core-switch: One core switch and a small UPS

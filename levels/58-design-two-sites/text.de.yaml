@@ -41,8 +41,9 @@ designs:
 lessons:
   - >-
     Ein Cluster übersteht den Verlust eines Standorts nur, wenn der andere Standort einen Knoten, eine Kopie
-    der Daten, einen Domänencontroller, einen Uplink und das Quorum hat. Ein Hauptknotensatz über zwei
-    Standorte übersteht den Verlust des Standorts mit den meisten Stimmen nicht.
+    der Daten, einen Domänencontroller, einen Uplink und das Quorum hat. Ein gespiegelter Quorumdatenträger
+    ist an beiden Standorten verfügbar. Ein Hauptknotensatz übersteht dagegen den Verlust des Standorts mit
+    den meisten Stimmen nicht.
   - >-
     Ein vollständiger zweiter Standort fängt auch den Ausfall eines Switches, eines Speichersystems oder einer
     Stromeinspeisung ab. Sie brauchen daher nicht an beiden Standorten alles doppelt.

@@ -38,8 +38,8 @@ designs:
 lessons:
   - >-
     A cluster survives the loss of a site only if the other site has a node, a copy of the data, a domain
-    controller, an uplink and the quorum. A majority node set across two sites cannot survive the loss of the
-    site that has more votes.
+    controller, an uplink and the quorum. A mirrored quorum disk is available at either site, whereas a
+    majority node set cannot survive the loss of the site that has more votes.
   - >-
     A complete second site also covers a failed switch, array or power feed, so you do not need two of each at
     both sites.

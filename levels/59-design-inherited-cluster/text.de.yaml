@@ -23,7 +23,7 @@ objectives:
       - >-
         Das Budget reicht nicht, um jedes Risiko zu beseitigen. Suchen Sie nach Anschaffungen, die mehrere
         Zeilen der Ausfalltabelle verbessern.
-      - - Tragen Sie auf dem Entwurfsblatt NODE2 als Reserveknoten von EVS1 ein.
+      - - Tragen Sie auf dem Entwurfsblatt NODE2 als Standbyknoten von EVS1 ein.
         - >-
           Kaufen Sie einen zweiten Uplink-Switch, und verbinden Sie ihn mit dem ersten. Schließen Sie NODE2 an
           den neuen Switch an und DC1 an beide Switches.

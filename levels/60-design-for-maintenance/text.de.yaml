@@ -4,10 +4,10 @@ summary: >-
   überstehen, während ein Knoten gewartet wird.
 briefing:
   - >-
-    Kunde: Meridian Air hat 6.000 Outlook-Benutzer in allen Zeitzonen. Eine Richtlinie erlaubt höchstens 2.000
-    Postfächer pro Exchange-Server. Jedes Update muss auf einem Knoten außer Betrieb zertifiziert werden,
-    sodass ein Drittel des Jahres ein Knoten fehlt. Die Knoten wechseln sich dabei ab. Auch in dieser Zeit
-    muss die E-Mail einen Ausfall überstehen.
+    Kunde: Meridian Air hat weltweit 6.000 Outlook-Benutzer. Eine Richtlinie erlaubt höchstens 2.000
+    Postfächer pro virtuellem Exchange-Server. Jedes Update muss auf einem Knoten außer Betrieb zertifiziert
+    werden, sodass ein Drittel des Jahres ein Knoten fehlt. Die Knoten wechseln sich dabei ab. Auch in dieser
+    Zeit muss die E-Mail einen Ausfall überstehen.
   - >-
     Standort: Im Rechenzentrum gibt es zwei Racks, einen Domänencontroller und eine Stromeinspeisung. Der
     Strom fällt etwa viermal im Jahr für jeweils eine halbe Stunde aus. Die einzige angebotene PDU ist für
@@ -34,12 +34,12 @@ objectives:
           Taktsignale und einem Fibre-Channel-Switch mit 16 Anschlüssen, der zum Speichersystem führt.
           Schließen Sie an jeden Uplink-Switch einen eigenen Domänencontroller an.
         - >-
-          Versorgen Sie jedes Gerät mit zwei Netzteilen über zwei große USVs, weil eine allein die gesamte
-          Last keine halbe Stunde trägt. Schließen Sie an jede USV einen Uplink-Switch und seinen
+          Versorgen Sie jedes Gerät, das zwei Netzteile hat, über zwei große USVs, weil eine allein die
+          gesamte Last keine halbe Stunde trägt. Schließen Sie an jede USV einen Uplink-Switch und seinen
           Domänencontroller an.
         - >-
           Wählen Sie auf dem Entwurfsblatt einen Hauptknotensatz aus. Fügen Sie drei virtuelle Server hinzu,
-          jeweils mit beiden passiven Knoten als Reserve.
+          jeweils mit beiden passiven Knoten als Standbyknoten.
 designs:
   solution: Zwei LAN-Switches und ein Hauptknotensatz
   two-fabrics: Zwei Fabrics und ein Quorumdatenträger

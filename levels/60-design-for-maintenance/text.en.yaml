@@ -4,9 +4,10 @@ summary: >-
   being serviced.
 briefing:
   - >-
-    Customer: Meridian Air has 6,000 Outlook users in every time zone. Its policy allows no more than 2,000
-    mailboxes on one Exchange server. Every update must be certified on an offline node, so one node is out of
-    service for a third of the year. The nodes take turns. Email must survive a failure during that time, too.
+    Customer: Meridian Air has 6,000 Outlook users around the world. Its policy allows no more than 2,000
+    mailboxes on one Exchange Virtual Server. Every update must be certified on an offline node, so one node
+    is out of service for a third of the year. The nodes take turns. Email must survive a failure during that
+    time, too.
   - >-
     Site: The data center has two racks, one domain controller and one building power feed. The power fails
     about four times a year, for half an hour each time. The only PDU on offer is rated for 2,400 W.
