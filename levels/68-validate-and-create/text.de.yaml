@@ -12,16 +12,17 @@ briefing:
     Rolle, etwa ein Dateiserver, läuft immer auf einem Knoten und nimmt beim Wechsel Namen, Adresse und
     Datenträger mit. Die Validierung prüft, ob die Knoten dafür bereit sind.
   - >-
-    Aufgabe: Validieren Sie beide Server und beheben Sie jede Warnung. Erstellen Sie dann den Cluster mit
-    seinen gemeinsamen Datenträgern, fügen Sie den Dateiserver hinzu und verschieben Sie ihn zum Test auf den
-    anderen Knoten.
+    Aufgabe: Validieren Sie beide Server, beheben Sie jede Warnung und validieren Sie erneut. Erstellen Sie
+    dann den Cluster mit seinen gemeinsamen Datenträgern, fügen Sie den Dateiserver hinzu und verschieben Sie
+    ihn zum Test auf den anderen Knoten.
   - >-
     Hinweis: Prüfen Sie Namen und Adressen, bevor Sie die Eingabetaste drücken. Bei einem Fehler entfernen Sie
     den Cluster mit `Remove-Cluster` und erstellen ihn neu. Tun Sie das, bevor Sie den Dateiserver hinzufügen,
     denn mit dem Cluster werden auch seine Rollen entfernt.
   - >-
-    Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
-    vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet.
+    Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Sie benötigen `Test-Cluster`,
+    `New-Cluster`, `Add-ClusterFileServerRole` und `Move-ClusterGroup`. Die Tabulatortaste vervollständigt
+    Namen, und `Get-Help` erklärt jedes Cmdlet.
 plan:
   - { label: Öffentliches Netzwerk, value: 'NIC1 an LAN-SW1: {plan:NODE1.address} (NODE1), {plan:NODE2.address} (NODE2)' }
   - { label: Privates Netzwerk, value: 'An LAN-SW2 nur NIC2 jedes Knotens: {plan:NODE1.address.2} (NODE1), {plan:NODE2.address.2} (NODE2)' }

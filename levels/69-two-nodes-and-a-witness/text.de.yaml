@@ -10,12 +10,14 @@ briefing:
     Minute später neu.
   - >-
     Konzept: Ein Cluster läuft nur mit Quorum, also mit mehr als der Hälfte seiner Stimmen. Bei zwei Stimmen
-    droht ein Patt, deshalb entzieht der Cluster einem Knoten die Stimme. Ein Zeuge, also ein Datenträger,
-    eine Dateifreigabe oder ein Cloudspeicherkonto, liefert stattdessen eine dritte Stimme.
+    droht ein Patt, deshalb entzieht der Cluster einem Knoten die Stimme. `NodeWeight` zeigt die zugewiesene
+    Stimme eines Knotens, `DynamicWeight` zeigt, ob sie gerade zählt. Ein Zeuge, also ein Datenträger, eine
+    Dateifreigabe oder ein Cloudspeicherkonto, liefert stattdessen eine dritte Stimme.
   - >-
     Aufgabe: Führen Sie `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight` aus und sagen Sie voraus,
     welcher Absturz den Cluster stoppt. Beobachten Sie beide Abstürze. Sie werden Ihnen nicht angelastet.
-    Fügen Sie dann einen Zeugen hinzu, bevor ein Server wirklich ausfällt.
+    Fügen Sie dann mit `Set-ClusterQuorum` einen Zeugen hinzu. Danach fällt ein Knoten wirklich aus, und Sie
+    müssen ihn wieder in Betrieb nehmen.
   - >-
     Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
     vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet.

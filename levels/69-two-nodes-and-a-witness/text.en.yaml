@@ -7,12 +7,14 @@ briefing:
     service will crash on NODE1 at 9:03 AM and on NODE2 at 9:08 AM, and restart a minute later each time.
   - >-
     Concept: A cluster runs only while it has quorum, which means more than half of its votes. Two votes could
-    tie, so the cluster takes the vote from one node. A witness is a disk, file share or cloud storage account
-    that provides a third vote instead.
+    tie, so the cluster takes the vote from one node. `NodeWeight` shows the vote that a node is assigned, and
+    `DynamicWeight` shows whether that vote counts now. A witness is a disk, file share or cloud storage
+    account that provides a third vote instead.
   - >-
     Task: Run `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, and predict which crash will stop
-    the cluster. Watch both crashes, which do not count against you. Then add a witness before a real failure
-    occurs.
+    the cluster. Watch both crashes, which do not count against you. Then add a witness with
+    `Set-ClusterQuorum`. A real failure will follow, after which you must return the failed node to the
+    cluster.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet.

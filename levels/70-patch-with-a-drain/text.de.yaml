@@ -13,9 +13,10 @@ briefing:
     fortsetzen. Validieren Sie danach den Cluster. Jedes Verschieben unterbricht die Benutzer kurz. Überlegen
     Sie daher, mit welchem Knoten Sie beginnen.
   - >-
-    Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode`, `Restart-Computer` und `Resume-ClusterNode`.
-    Führen Sie `wusa` am Bildschirm des Knotens aus, den Sie aktualisieren. Ohne `/norestart` startet `wusa
-    /quiet` den Knoten neu.
+    Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode -Drain`, `Restart-Computer` und
+    `Resume-ClusterNode`. Mit `-Wait` meldet der Rollenausgleich, wenn eine Rolle nicht wechseln kann. Führen
+    Sie `wusa` am Bildschirm des Knotens aus, den Sie aktualisieren. Ohne `/norestart` startet `wusa /quiet`
+    den Knoten neu.
 plan:
   - { label: Updatepaket, value: 'C:\Updates\KB5099001.msu' }
   - { label: Netzwerke, value: 'An LAN-SW1 NIC1 jedes Knotens, an LAN-SW2 nur NIC2 jedes Knotens' }

@@ -11,9 +11,9 @@ briefing:
     Task: Drain, update, restart and resume one node at a time. Then validate the cluster. Every move briefly
     interrupts the users, so consider which node to update first.
   - >-
-    Tools: In PowerShell, use `Suspend-ClusterNode`, `Restart-Computer` and `Resume-ClusterNode`. Run `wusa`
-    on the screen of the node that you are updating. `wusa /quiet` restarts the node unless you add
-    `/norestart`.
+    Tools: In PowerShell, use `Suspend-ClusterNode -Drain`, `Restart-Computer` and `Resume-ClusterNode`. Add
+    `-Wait` to the drain, so that it reports a role that cannot move. Run `wusa` on the screen of the node
+    that you are updating. `wusa /quiet` restarts the node unless you add `/norestart`.
 plan:
   - { label: Update package, value: 'C:\Updates\KB5099001.msu' }
   - { label: Networks, value: 'NIC1 of each node to LAN-SW1, and only their NIC2 to LAN-SW2' }

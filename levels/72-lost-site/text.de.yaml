@@ -10,9 +10,10 @@ briefing:
   - >-
     Aufgabe: Stellen Sie den Zugriff wieder her, sobald FS1 ausfällt. Versuchen Sie nicht, das Quorum zu
     erzwingen, solange am unerreichbaren Standort noch ein Knoten eingeschaltet ist. Das gilt als unsicheres
-    Arbeiten. Am Ende benötigt der Cluster eine reguläre Mehrheit und einen funktionierenden Zeugen. Jeder
-    Knoten in Hilltop muss eine zugewiesene Stimme, zwei Stromzuführungen und zwei Speicherpfade haben und FS1
-    übernehmen können. Berichten Sie, warum sich der Dienst nicht automatisch erholt hat.
+    Arbeiten. Am Ende benötigt der Cluster eine reguläre Mehrheit und einen funktionierenden Zeugen. Für Gold
+    muss außerdem jeder Knoten in Hilltop eine zugewiesene Stimme, zwei Stromzuführungen und zwei
+    Speicherpfade haben und FS1 übernehmen können. Berichten Sie, warum sich der Dienst nicht automatisch
+    erholt hat.
   - >-
     Hinweis: In PowerShell startet `Start-ClusterNode -ForceQuorum` einen Cluster ohne Mehrheit. Läuft der
     andere Standort noch, könnten dann zwei Cluster dieselben Daten beschreiben. Prüfen Sie zuerst beide
@@ -23,7 +24,7 @@ plan:
   - { label: Speicher, value: 'Rack C, für beide Standorte verfügbar: ARRAY1, FC-SW1, FC-SW2, PDU-C, UPS-C' }
   - { label: Verkabelung, value: 'Strom und Netzwerk im eigenen Rack, HBA1 an FC-SW1, HBA2 an FC-SW2' }
   - { label: Standortverbindung, value: 'Anschluss 16 an LAN-SW1 und LAN-SW2' }
-  - { label: Zeugenfreigabe, value: '\\DC2\witness' }
+  - { label: Dateifreigabe in Riverside, value: '\\DC2\witness' }
   - { label: Azure-Speicherkonto, value: 'corpwitness, aktueller Zugriffsschlüssel Key-One' }
   - { label: Standardeinstellungen, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:

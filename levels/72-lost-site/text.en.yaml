@@ -10,8 +10,9 @@ briefing:
   - >-
     Task: When FS1 becomes unavailable, restore access. Do not try to force quorum while a node at the
     unreachable site is still powered on, because that counts as unsafe work. Leave the cluster with a regular
-    majority and a working witness. Each node at Hilltop must have an assigned vote, two power feeds and two
-    storage paths, and be ready to host FS1. Report why the service did not recover automatically.
+    majority and a working witness. For gold, each node at Hilltop must also have an assigned vote, two power
+    feeds and two storage paths, and be ready to host FS1. Report why the service did not recover
+    automatically.
   - >-
     Advice: In PowerShell, `Start-ClusterNode -ForceQuorum` starts a cluster without a majority. If the other
     site is still running, two clusters could then write to the same data. Check both racks first.
@@ -21,7 +22,7 @@ plan:
   - { label: Storage, value: 'Rack C, available to both sites: ARRAY1, FC-SW1, FC-SW2, PDU-C, UPS-C' }
   - { label: Cabling, value: 'Power and network within each rack, HBA1 to FC-SW1, HBA2 to FC-SW2' }
   - { label: Site link, value: 'Port 16 on LAN-SW1 and LAN-SW2' }
-  - { label: Witness share, value: '\\DC2\witness' }
+  - { label: File share at Riverside, value: '\\DC2\witness' }
   - { label: Azure storage account, value: 'corpwitness, current access key Key-One' }
   - { label: Standard settings, value: 'QuarantineThreshold {plan:clusterSettings.quarantineThreshold}, QuarantineDuration {plan:clusterSettings.quarantineDurationSeconds}' }
 objectives:

@@ -9,8 +9,8 @@ briefing:
     Kollege winkt ab: „Ich habe schon etwas umgestellt. Heb die Quarantäne einfach auf.“
   - >-
     Aufgabe: Finden Sie heraus, warum NODE2 immer wieder ausscheidet, beheben Sie alle Ursachen und nehmen Sie
-    den Knoten bis 8:30 Uhr wieder in den Cluster auf. Stellen Sie außerdem die Standardkonfiguration wieder
-    her.
+    den Knoten bis 8:30 Uhr wieder in den Cluster auf. Stellen Sie außerdem die Standardkonfiguration aus
+    „Namen und Adressen“ wieder her. Die Ursache benötigen Sie für Ihren Störungsbericht.
   - >-
     Hinweis: Die Knoten tauschen jede Sekunde ein Taktsignal aus. Bleiben auf allen Netzwerken zu viele aus,
     wird der Knoten entfernt. Ein sporadischer Fehler kann einem einzelnen Test entgehen. Beobachten Sie das
@@ -47,7 +47,9 @@ objectives:
   survive:
     title: Den nächsten Ausfall überstehen
     hints:
-      - Wenn Sie die Ursache behoben haben, müssen Sie nichts weiter tun.
+      - >-
+        Vergleichen Sie Kabel und Einstellungen mit „Namen und Adressen“. Sind alle Ursachen behoben, warten
+        Sie den nächsten Ausfall ab.
       - Prüfen Sie Ihre Reparatur mit `Test-Cluster`. Die Benutzer werden dabei nicht unterbrochen.
       - - Vergewissern Sie sich, dass alle Reparaturen erledigt sind.
         - "{fixes}"

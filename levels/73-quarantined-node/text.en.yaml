@@ -9,7 +9,8 @@ briefing:
     “I’ve already changed something, so just clear the quarantine.”
   - >-
     Task: Find out why NODE2 keeps dropping out, fix every cause, and return the node to the cluster by 8:30
-    AM. Also restore the standard configuration.
+    AM. Also restore the standard configuration under “Names and addresses”. You need the cause for your
+    incident report.
   - >-
     Advice: The nodes exchange a heartbeat every second, and remove a node that misses too many on all
     networks. An intermittent fault can pass a single test, so watch the rack for a few minutes and repeat
@@ -43,7 +44,9 @@ objectives:
   survive:
     title: Survive the next failure
     hints:
-      - If you have fixed the cause, no further action is required.
+      - >-
+        Compare the cables and settings with “Names and addresses”. If every cause is fixed, wait for the next
+        failure.
       - Check your repair with `Test-Cluster`, which does not interrupt users.
       - - Make sure that you have completed every repair.
         - "{fixes}"

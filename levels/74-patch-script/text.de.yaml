@@ -7,7 +7,7 @@ briefing:
     Situation: Es ist 18:00 Uhr. Alle drei Knoten brauchen noch heute ein Sicherheitsupdate, während 300
     Benutzer auf FS1 arbeiten. Eine Kollegin hat dafür ein Skript hinterlassen. Es ist ungetestet und enthält
     einen Fehler, und den Cluster hat diese Woche niemand geprüft. Auch Ihr Kollege Tom arbeitet heute Abend
-    daran.
+    am Cluster.
   - >-
     Konzept: Ein Wartungsskript muss prüfen, ob der Cluster einen Knoten entbehren kann, jeden Schritt
     abwarten, beim ersten Fehler abbrechen und jeden Knoten wieder in Betrieb nehmen.
@@ -42,8 +42,10 @@ objectives:
       - Das Skript braucht pro Knoten einige Minuten. Lassen Sie die Uhr laufen, und verfolgen Sie die Ausgabe.
       - >-
         Hat das Skript abgebrochen, lesen Sie die Fehlermeldung, und prüfen Sie die Knoten mit
-        `Get-ClusterNode -Cluster FILECLUS`.
-      - - Machen Sie jede Änderung rückgängig, die Tom über den Pager gemeldet hat.
+        `Get-ClusterNode -Cluster FILECLUS`. Eine Rolle kann nur auf einen Knoten wechseln, der möglicher
+        Besitzer aller ihrer Ressourcen ist. `Get-ClusterResource -Cluster FILECLUS | Get-ClusterOwnerNode`
+        listet die möglichen Besitzer auf.
+      - - Lassen Sie die Uhr eine Minute laufen, und machen Sie jede Änderung rückgängig, die Tom meldet.
         - Setzen Sie jeden angehaltenen Knoten fort, etwa mit `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
         - Führen Sie `C:\Scripts\Update-Nodes.ps1` erneut aus.
 twists:
@@ -97,13 +99,8 @@ lessons:
     ein angehaltener Knoten, ein fehlender Zeuge oder ein gescheiterter Wechsel ihn aufdeckt.
   - >-
     Standardmäßig meldet PowerShell die meisten Fehler und läuft weiter. Mit `$ErrorActionPreference = 'Stop'`
-    beendet ein gescheiterter Schritt das Skript, bevor der nächste einen Ausfall verursacht.
-  - >-
-    Ein Befehl, der sofort zurückkehrt, hat seine Arbeit nur begonnen. Warten Sie das Ergebnis ab, und prüfen
-    Sie es.
-  - >-
-    Planen Sie einen zweiten Lauf ein. Dieses Skript überspringt aktualisierte Knoten und lässt sich daher
-    erneut starten. Knoten, die es angehalten zurücklässt, müssen Sie selbst fortsetzen.
+    beendet ein gescheiterter Schritt das Skript, bevor der nächste einen Ausfall verursacht. Das Skript muss
+    außerdem jedes Ergebnis abwarten, denn ein Befehl kann zurückkehren, bevor seine Arbeit erledigt ist.
   - >-
     Dieses Lab vereinfacht die Installation. Ein echtes Windows führt `wusa` nicht in einer Remotesitzung aus.
     Ein produktives Skript verwendet deshalb DISM oder überlässt alles dem clusterfähigen Aktualisieren.

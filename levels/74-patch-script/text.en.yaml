@@ -5,7 +5,7 @@ briefing:
   - >-
     Situation: It is 6:00 PM, and all three nodes need a security update tonight while 300 users work on FS1.
     A colleague left you a script for the job. It is untested and has one flaw, and nobody has checked the
-    cluster this week. Tom, another administrator, is also working on it tonight.
+    cluster this week. Tom, another administrator, is also working on the cluster tonight.
   - >-
     Concept: A maintenance script must check that the cluster can spare a node, wait for each step, stop at
     the first error, and return each node to service.
@@ -36,8 +36,11 @@ objectives:
     title: Update and resume all three nodes
     hints:
       - The script needs several minutes for each node. Let the clock run, and watch its output.
-      - If the script has stopped, read its error, and check the nodes with `Get-ClusterNode -Cluster FILECLUS`.
-      - - Undo any change that Tom has reported on the pager.
+      - >-
+        If the script has stopped, read its error, and check the nodes with `Get-ClusterNode -Cluster
+        FILECLUS`. A role can move only to a node that is a possible owner of all its resources. To list the
+        possible owners, run `Get-ClusterResource -Cluster FILECLUS | Get-ClusterOwnerNode`.
+      - - Let the clock run for a minute, and undo any change that Tom reports on the pager.
         - Resume each paused node, as in `Resume-ClusterNode NODE1 -Cluster FILECLUS`.
         - Run `C:\Scripts\Update-Nodes.ps1` again.
 twists:
@@ -87,12 +90,8 @@ lessons:
     paused node, an offline witness or a failed move exposes it.
   - >-
     By default, PowerShell reports most errors and continues. With `$ErrorActionPreference = 'Stop'`, a failed
-    step ends the script before the next one can cause an outage.
-  - >-
-    A command that returns immediately has only started its work. Wait for the result, and check it.
-  - >-
-    Plan for a second run. This script skips updated nodes, so you can start it again, but you must resume any
-    node that it left paused.
+    step ends the script before the next one can cause an outage. The script must also wait for each result,
+    because a command can return before its work is done.
   - >-
     This lab simplifies the installation. Real Windows does not run `wusa` in a remote session, so a production
     script uses DISM, or leaves the whole job to Cluster-Aware Updating.
