@@ -7,9 +7,9 @@ briefing:
     failover offers no protection against a damaged database.
   - >-
     Task: Take a full backup of every store, and schedule a nightly full backup. Test the backup by restoring
-    the mailbox store to a recovery storage group, and then remove that group. If a database fails this week,
-    restore it from backup to its original location. Finish within two days. The nightly job must not overlap
-    online maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
+    the mailbox store to a recovery storage group, and then remove the recovery storage group. If a database
+    fails this week, restore it from backup to its original location. Finish within two days. The nightly job
+    must not overlap online maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
   - >-
     Tools: You need the Backup utility and Exchange System Manager.
 plan:
@@ -140,5 +140,5 @@ lessons:
     A normal backup of every store in a storage group also truncates the logs. Check the Application log each
     morning for events 213 (backup completed) and 224 (logs truncated).
   - >-
-    Test restores regularly in a recovery storage group, and remove the group afterward. The test also shows
-    how long a real restore will take.
+    Test restores regularly in a recovery storage group, and remove it afterward. The test also shows how long
+    a real restore will take.

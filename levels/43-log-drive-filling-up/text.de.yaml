@@ -246,8 +246,9 @@ causes:
         Wiederherstellung abgeschlossen ist.
       - >-
         Falls die Wiederherstellung an gelöschten Protokollen scheitert, führen Sie `eseutil /cc S:\Temp /t`
-        aus und stellen Sie den Informationsspeicher bereit. Die seit der Sicherung eingegangenen E-Mails
-        gehen dabei verloren.
+        aus und stellen Sie den Informationsspeicher bereit. Haben Sie einen anderen temporären Speicherort
+        verwendet, geben Sie diesen Ordner an. Die seit der Sicherung eingegangenen E-Mails gehen dabei
+        verloren.
     takeaway: >-
       Eine Wiederherstellung ist nur dann verlustfrei, wenn die Protokollfolge seit der Sicherung keine Lücke
       hat.

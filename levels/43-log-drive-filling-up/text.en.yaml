@@ -210,8 +210,9 @@ causes:
         Enter S:\Temp as the temporary location. Select “Last Restore Set” and “Mount Database After Restore”,
         and then select “OK”. Wait for the restore to finish.
       - >-
-        If deleted logs prevent recovery, run `eseutil /cc S:\Temp /t`, and then mount the store. Email that
-        arrived after the backup is lost.
+        If deleted logs prevent recovery, run `eseutil /cc S:\Temp /t`, and then mount the store. If you
+        used a different temporary location, specify that folder instead. Email that arrived after the backup
+        is lost.
     takeaway: A restore recovers all email only if the log sequence since the backup has no gaps.
     question: Which backup and which logs do you need to bring this store up to date?
 tickets:

@@ -18,7 +18,9 @@ briefing:
     der Arbeiten eintreffen.
   - >-
     Hinweise: Die Zeit mit leerem Postfach zählt zu 30 % als Ausfallzeit. Der Tausch erfordert eine zweite
-    Unterbrechung. Schließen Sie die Wiederherstellung vorher ab, sonst müssen die Benutzer darauf warten.
+    Unterbrechung. Schließen Sie die Wiederherstellung deshalb vorher ab. Die getauschten Datenbanken lassen
+    sich nur bereitstellen, wenn sie bei einer Wiederherstellung überschrieben werden dürfen. Erlauben Sie das
+    vor dem Tausch in den Eigenschaften beider Postfachspeicher.
   - >-
     Tools: Sie benötigen die Eingabeaufforderung, den Exchange-System-Manager und das Programm „Sicherung“.
 plan:
@@ -158,7 +160,8 @@ tempting:
 lessons:
   - >-
     Beim Dial-Tone-Verfahren stellen Sie zuerst den Betrieb und danach die Daten wieder her. Es lohnt sich,
-    wenn die Wiederherstellung deutlich länger dauert als die beiden kurzen Unterbrechungen.
+    wenn die Wiederherstellung deutlich länger dauert als das Bereitstellen einer leeren Datenbank und der
+    spätere Tausch.
   - >-
     Übernehmen Sie immer die kleine Datenbank in die große. In der ursprünglichen Datenbank bleiben Regeln,
     Formulare und die Einzelinstanzspeicherung erhalten.

@@ -14,8 +14,9 @@ briefing:
     database. Finally, delete the recovery storage group and run a full backup. Finish by midnight. Do not
     lose any email, including messages that arrive during the recovery.
   - >-
-    Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage. Finish the
-    restore before you dismount the dial-tone database, or users will wait for it.
+    Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage, so
+    finish the restore first. Swapped files mount only if their new store can be overwritten by a restore.
+    Allow that in the properties of both stores before you dismount them.
   - >-
     Tools: You need a command prompt, Exchange System Manager, and the Backup utility.
 plan:
@@ -135,7 +136,7 @@ tempting:
 lessons:
   - >-
     Dial-tone recovery restores the service first and the data later. It is worthwhile when a restore takes
-    much longer than the two short outages.
+    much longer than mounting an empty database and swapping the files later.
   - >-
     Always merge the small database into the large one. The original database retains rules, forms, and
     single-instance storage.

@@ -16,9 +16,10 @@ briefing:
     möglichst kurz. Die erste Sicherung zählt nur, wenn Sie sie vor dem Start von Setup und vor der
     Aktualisierung von EVS1 erstellen.
   - >-
-    Hinweise: Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon
-    zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde ein
-    Knoten schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
+    Hinweise: Setup aktualisiert EVS1 nicht, und EVS1 startet nur auf einem Knoten mit derselben Version.
+    Solange die Knoten unterschiedliche Versionen haben, ist daher kein Failover möglich. Schon zweieinhalb
+    Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde ein Knoten
+    schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
   - >-
     Tools: Sie benötigen das Programm „Sicherung“, Exchange Service Pack-Setup und die Clusterverwaltung.
 plan:

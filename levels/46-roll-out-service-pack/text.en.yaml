@@ -13,9 +13,10 @@ briefing:
     EVS1 runs on each node, and finish with another full backup. Finish by 4:00 PM. The first backup counts
     only if you take it before you run Setup or upgrade EVS1.
   - >-
-    Advice: Keep interruptions as short as possible. EVS1 cannot fail over while the nodes run different
-    versions. The active node might fail as early as two and a half hours after the first node is updated, or
-    at 10:30 AM if a colleague updated a node before you arrived.
+    Advice: Keep interruptions as short as possible. Setup does not upgrade EVS1, which starts only on a node
+    with the same version. EVS1 therefore cannot fail over while the nodes run different versions. The active
+    node might fail as early as two and a half hours after the first node is updated, or at 10:30 AM if a
+    colleague updated a node before you arrived.
   - >-
     Tools: You need the Backup utility, Exchange Service Pack Setup, and Cluster Administrator.
 plan:

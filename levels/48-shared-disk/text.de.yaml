@@ -41,8 +41,9 @@ objectives:
     title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
       - >-
-        Sobald die Informationsspeicherressource online ist, prüfen Sie im Exchange-System-Manager, ob die
-        Speicher bereitgestellt sind. Ein neues oder formatiertes Volume enthält keine Datenbanken.
+        Fällt die Informationsspeicherressource aus, prüfen Sie in der Datenträgerverwaltung des Knotens,
+        welcher Datenträger den Buchstaben S belegt. Ist sie online, prüfen Sie im Exchange-System-Manager, ob
+        die Speicher bereitgestellt sind. Ein neues oder formatiertes Volume enthält keine Datenbanken.
       - >-
         Intakte Datenbanken werden automatisch bereitgestellt. Andernfalls stellen Sie die Sicherung von heute
         Nacht wieder her. Alle späteren E-Mails stehen in den Transaktionsprotokollen auf Laufwerk L. Löschen
@@ -122,7 +123,9 @@ objectives:
         - Löschen Sie in der Clusterverwaltung die alte Datenträgerressource, falls Sie sie ersetzt haben.
         - >-
           Klicken Sie mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie „Gruppe verschieben“ >
-          NODE2. Ist die Gruppe bereits auf NODE2 ausgefallen, wählen Sie stattdessen „Online schalten“.
+          NODE2. Ist Ihr Test bereits auf NODE2 fehlgeschlagen, wählen Sie stattdessen „Online schalten“. Das
+          Verschieben während des Ausfalls zählt nicht als Test. Läuft EVS1 seit der Reparatur auf NODE2,
+          verschieben Sie die Gruppe auf NODE1 und zurück.
 twists:
   destroyed: >-
     Während ARRAY1 seinen RAID-5-Verbund neu aufbaute, war eine zweite Festplatte ausgefallen. Dadurch wurde

@@ -36,8 +36,9 @@ objectives:
     title: Restore mailbox access for all users
     hints:
       - >-
-        When the Information Store is online, check in Exchange System Manager whether the stores are mounted.
-        A new or formatted volume contains no databases.
+        If the Information Store resource fails, check in Disk Management which disk has the letter S on that
+        node. If the resource is online, check in Exchange System Manager whether the stores are mounted. A
+        new or formatted volume contains no databases.
       - >-
         If the databases are intact, they mount automatically. Otherwise, restore last night's backup. The
         transaction logs on drive L contain all later email, so do not delete them or mount an empty database.
@@ -101,8 +102,9 @@ objectives:
           different letter.
         - In Cluster Administrator, delete the old disk resource if you replaced it and it still exists.
         - >-
-          Right-click the EVS1 group and select “Move Group” > NODE2. If the group has already failed on
-          NODE2, select “Bring Online” instead.
+          Right-click the EVS1 group and select “Move Group” > NODE2. If your test move has already failed on
+          NODE2, select “Bring Online” instead. A move during the outage does not count as a test. If EVS1
+          recovered on NODE2, move it to NODE1 and back.
 twists:
   destroyed: >-
     A second drive had failed while ARRAY1 was rebuilding its RAID 5 set, which destroyed the database LUN.
