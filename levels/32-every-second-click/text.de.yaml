@@ -4,9 +4,9 @@ summary: >-
   bevor Sie einen Server neu starten. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Situation: Am Montag um 10:30 Uhr ruft die Zweigstelle an: „Webmail funktioniert nicht richtig. Mal
-    klappt es bei meiner Kollegin und bei mir nicht, mal ist es umgekehrt. Vielleicht geht es inzwischen
-    auch bei niemandem mehr. Das kann nur am Mailserver liegen. Können Sie ihn bitte neu starten?“
+    Situation: Am Montag um 10:30 Uhr ruft die Zweigstelle an: „Webmail funktioniert nicht. Mehrere von uns
+    kommen nicht hinein, vielleicht geht es auch bei niemandem mehr. Das kann nur am Mailserver liegen. Können
+    Sie ihn bitte neu starten?“
   - >-
     Aufgabe: Stellen Sie Outlook Web Access für die 200 Benutzer wieder her, die über WEB1 und WEB2 auf
     mail.corp.example zugreifen. Sorgen Sie danach für vollständige Redundanz.
@@ -37,7 +37,7 @@ objectives:
         Hosts wieder den Status „Zusammengeführt“ haben.
       - - "{fixes:contributing}"
 twists:
-  paused: NODE2 war angehalten und konnte daher keinen EVS übernehmen.
+  paused: NODE2 war angehalten und konnte EVS1 daher nicht übernehmen.
   heartbeat-cable: >-
     Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   array-feed: >-

@@ -4,9 +4,8 @@ summary: >-
   The cause varies from run to run.
 briefing:
   - >-
-    Situation: At 10:30 AM on Monday, the branch office calls: “Webmail is broken. Sometimes it works for my
-    colleague but not for me, and sometimes it's the other way around. It might be down for everyone by now.
-    It has to be the mail server. Can you please restart it?”
+    Situation: At 10:30 AM on Monday, the branch office calls: “Webmail is broken. Several of us can't get in,
+    and it might be down for everyone. It has to be the mail server. Can you please restart it?”
   - >-
     Task: Restore Outlook Web Access for the 200 users who connect to mail.corp.example through WEB1 and WEB2.
     Then make sure that the cluster is fully redundant.
@@ -35,7 +34,7 @@ objectives:
         hosts have converged.
       - - "{fixes:contributing}"
 twists:
-  paused: NODE2 was paused, so no EVS could fail over to it.
+  paused: NODE2 was paused, so EVS1 could not fail over to it.
   heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
   array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
   node2-path: HBA2 on NODE2 was not connected to port B1 on ARRAY1.

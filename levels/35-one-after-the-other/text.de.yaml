@@ -4,15 +4,12 @@ summary: >-
   Reparatur bis Montag warten? Die Störungen variieren je nach Durchlauf.
 briefing:
   - >-
-    Situation: Es ist Freitag, 13:30 Uhr. Der Cluster läuft seit drei Wochen störungsfrei. Auf dem Weg zum
-    Aufzug sagt Ihr Chef: „Wenn etwas ausfällt, regelt der Cluster das doch von selbst, oder? Dafür haben wir
-    ja zwei Server.“
+    Situation: Es ist Freitag, 13:30 Uhr, und 400 Benutzer brauchen ihre Postfächer für den Quartalsabschluss
+    bis spät am Abend. Der Cluster läuft seit drei Wochen störungsfrei. Auf dem Weg zum Aufzug sagt Ihr Chef:
+    „Wenn etwas ausfällt, regelt der Cluster das doch von selbst, oder? Dafür haben wir ja zwei Server.“
   - >-
     Aufgabe: Sorgen Sie dafür, dass EVS1 heute Nachmittag verfügbar bleibt. Mindestens eine Komponente wird
     ohne Vorwarnung ausfallen.
-  - >-
-    Hinweise: Die Postfächer müssen bis spät am Abend verfügbar sein. Viele der 400 Benutzer arbeiten am
-    Quartalsabschluss.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }
@@ -95,8 +92,8 @@ causes:
         Wählen Sie „Anrufen“ > „Techniker“ und dann „Ein Netzwerkadapter, HBA oder Anschluss ist defekt“.
         Geben Sie NIC1 von NODE1 an. Die Reparatur dauert 20 Minuten.
     takeaway: >-
-      Bleibt die Verbindungs-LED auch an einem funktionierenden Switchport dunkel, ist der Adapter defekt.
-      Fordern Sie die Reparatur sofort an, denn bis dahin fehlt die Redundanz.
+      Bleibt die Verbindungs-LED trotz intaktem Kabel und Switchport dunkel, ist der Adapter defekt. Fordern
+      Sie die Reparatur sofort an, denn bis dahin fehlt die Redundanz.
     question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
 tempting:
   leaves-it-for-monday: >-

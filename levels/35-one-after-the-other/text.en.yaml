@@ -4,13 +4,10 @@ summary: >-
   Monday? The failures vary from run to run.
 briefing:
   - >-
-    Situation: It is 1:30 PM on Friday. The cluster has been running for three weeks without an alert. On the
-    way to the elevator, your manager says, “If anything breaks, the cluster takes care of it, right? That's
-    why we have two servers.”
+    Situation: It is 1:30 PM on Friday, and 400 users need email until late in the evening for the quarter-end
+    close. The cluster has been running for three weeks without an alert. On the way to the elevator, your
+    manager says, “If anything breaks, the cluster takes care of it, right? That's why we have two servers.”
   - "Task: Keep EVS1 available this afternoon. At least one component will fail without warning."
-  - >-
-    Advice: Email must remain available until late in the evening. Many of the 400 users are working on the
-    quarter-end close.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }
@@ -88,8 +85,8 @@ causes:
         Select “Call” > “Technician”, and then select “A network adapter, HBA or port has failed”. Specify
         NIC1 on NODE1. The repair takes 20 minutes.
     takeaway: >-
-      If the link light stays off on a known good switch port, the adapter has failed. Request the repair
-      immediately, because you have no redundancy until it is complete.
+      If the link light stays off with a known good cable and switch port, the adapter has failed. Request the
+      repair immediately, because you have no redundancy until it is complete.
     question: Which link lights do you expect to be on, and are they?
 tempting:
   leaves-it-for-monday: >-

@@ -7,14 +7,14 @@ briefing:
     Situation: Es ist Donnerstag, 11:30 Uhr. Tom gehört seit einer Woche zu Ihrem Team und ist seit gestern
     Clusteradministrator. „Wenn Exchange Probleme macht, lösen wir einfach ein Failover aus“, sagt er.
     „Dafür ist der Cluster doch da.“
-  - "Aufgabe: Ermitteln und beheben Sie die Ursache der von den Benutzern gemeldeten Probleme."
+  - >-
+    Aufgabe: Ermitteln und beheben Sie die Ursache der gemeldeten Probleme. Sorgen Sie danach dafür, dass der
+    Cluster einen Serverausfall übersteht.
   - >-
     Hinweise: Lesen Sie Toms Nachrichten aufmerksam, denn er sagt nicht immer genau, was er geändert hat.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
-  - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
-  - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
   - { label: Domänencontroller und DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
@@ -43,7 +43,7 @@ objectives:
 twists:
   controller-cable: Das Netzwerkkabel des einzigen Domänencontrollers war abgezogen.
   controller-power: Die Stromversorgung des einzigen Domänencontrollers fiel aus.
-  pauses: Tom hielt NODE2 an, sodass der Knoten keinen EVS mehr übernehmen konnte.
+  pauses: Tom hielt NODE2 an, sodass der Knoten EVS1 nicht mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE2.
   pins: Tom entfernte NODE2 aus der Liste der möglichen Besitzer von Disk S.
   shuts-down: Tom fuhr NODE2 versehentlich herunter, statt sich abzumelden.

@@ -7,14 +7,14 @@ briefing:
     Situation: It is 11:30 AM on Thursday. Tom joined your team a week ago and became a cluster administrator
     yesterday. “If anything goes wrong with email, we'll just fail over,” he says. “That's what the cluster is
     for.”
-  - "Task: Diagnose and resolve the problems that users report."
+  - >-
+    Task: Diagnose and resolve the problems that users report. Then keep the cluster ready to survive a server
+    failure.
   - >-
     Advice: Read Tom's messages carefully, because he does not always say exactly what he has changed.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
-  - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
@@ -39,7 +39,7 @@ objectives:
 twists:
   controller-cable: The network cable was unplugged from the only domain controller.
   controller-power: The only domain controller lost power.
-  pauses: Tom paused NODE2, so no EVS could fail over to it.
+  pauses: Tom paused NODE2, so EVS1 could not fail over to it.
   stops: Tom stopped the Cluster service on NODE2.
   pins: Tom removed NODE2 from the possible owners of Disk S.
   shuts-down: Tom accidentally shut down NODE2 instead of logging off.

@@ -10,7 +10,7 @@ briefing:
     weiterhin.
   - >-
     Aufgabe: Halten Sie E-Mail verfügbar, bis der Strom zurückkehrt. Stellen Sie danach die Redundanz wieder
-    her und hinterlassen Sie die USV so verkabelt, wie es der Plan vorsieht.
+    her und hinterlassen Sie die Stromverkabelung so, wie sie unter „Namen und Adressen“ vorgegeben ist.
   - >-
     Hinweis: Fahren Sie einen laufenden Server herunter, bevor Sie ihn vom Strom trennen. Das Testlabor wird
     heute nicht benötigt.
@@ -151,4 +151,4 @@ lessons:
     Minute bringt jedes gesparte Watt am meisten.
   - >-
     Legen Sie schon vor einem Stromausfall fest, was der Dienst benötigt. Dazu gehören der Switch und ein
-    Domänencontroller, nicht aber der passive Knoten.
+    Domänencontroller. Den passiven Knoten können Sie herunterfahren, um die Laufzeit zu verlängern.

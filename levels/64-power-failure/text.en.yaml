@@ -7,8 +7,8 @@ briefing:
     line. The utility is cutting both feeds right now, for 40 minutes. But your UPS was sized for an hour,
     wasn't it?” The 400 users work at other sites and still need their email.
   - >-
-    Task: Keep email available until power returns. Then restore redundancy, and leave the UPS cabled
-    according to the plan.
+    Task: Keep email available until power returns. Then restore redundancy, and leave the power cabled as
+    specified in “Names and addresses”.
   - >-
     Advice: Shut down a running server before you unplug it. Nobody needs the test lab today.
 plan:
@@ -133,5 +133,5 @@ lessons:
     The runtime of a UPS falls faster than its load rises. Shed load early, because a watt that you save in
     the first minute is worth the most.
   - >-
-    Decide before a power failure what the service needs. That includes the switch and a domain controller,
-    but not the passive node.
+    Decide before a power failure what the service needs. That includes the switch and a domain controller.
+    You can shut down the passive node to extend the runtime.

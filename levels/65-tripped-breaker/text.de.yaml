@@ -8,8 +8,8 @@ briefing:
     an der Tür zum Serverraum: „Laut Haustechnik ist nur ein Stromkreis ausgefallen. Wir haben doch alles
     doppelt bezahlt! Schalten Sie einfach alles wieder ein.“
   - >-
-    Aufgabe: Stellen Sie zuerst E-Mail und dann die Redundanz wieder her, mit der Stromverkabelung aus dem
-    Plan. Danach schaltet die Haustechnik zum Test einen Stromkreis ab.
+    Aufgabe: Stellen Sie zuerst E-Mail und dann die Redundanz wieder her, mit der Stromverkabelung, die unter
+    „Namen und Adressen“ vorgegeben ist. Danach schaltet die Haustechnik zum Test einen Stromkreis ab.
   - >-
     Hinweis: Einen Stromkreis kann nur ein Techniker reparieren, was 20 Minuten dauert. Das Testlabor wird
     heute nicht benötigt. Prüfen Sie die LEDs an Vorder- und Rückseite, sobald der Strom wieder da ist, und
@@ -29,8 +29,8 @@ objectives:
         Sie für beide Seiten des Racks, warum sie spannungslos sind.
       - >-
         Ein Schutzschalter löst erneut aus, solange der Grund fortbesteht. Addieren Sie die Leistung, die eine
-        PDU liefern müsste, bevor Sie ihn zurücksetzen. Server starten nicht automatisch, wenn der Strom
-        zurückkehrt.
+        PDU liefern müsste, bevor Sie ihn zurücksetzen. DC1 und ARRAY1 starten automatisch, wenn der Strom
+        zurückkehrt. Die Knoten müssen Sie einschalten.
       - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen
@@ -169,7 +169,8 @@ tempting:
 lessons:
   - >-
     Zwei Stromkreise sind nur redundant, wenn jeder die gesamte Last tragen kann. Lasten Sie jede PDU
-    höchstens zu 40 Prozent aus.
+    höchstens zu 40 Prozent aus, damit sie beim Ausfall des anderen Stromkreises 80 Prozent nicht
+    überschreitet.
   - >-
     Ein ausgelöster Schutzschalter ist ein Symptom. Finden und beseitigen Sie die Überlast, bevor Sie ihn
     zurücksetzen.

@@ -7,8 +7,8 @@ briefing:
     the server room: “Facilities says that they lost only one feed. We paid for two of everything! Just turn
     it all back on.”
   - >-
-    Task: Restore email, and then restore redundancy with the power cabling that the plan specifies.
-    Facilities will then test your work by turning off a feed.
+    Task: Restore email, and then restore redundancy with the power cabling specified in “Names and
+    addresses”. Facilities will then test your work by turning off a feed.
   - >-
     Advice: Only a technician can repair a feed, which takes 20 minutes. Nobody needs the test lab today.
     When the power is back, check the LEDs at the front and the rear, and replace any faulty part.
@@ -27,7 +27,7 @@ objectives:
         rack is dead.
       - >-
         A breaker trips again if the reason remains. Add up the watts that a PDU would have to deliver before
-        you reset it. Servers do not start automatically when power returns.
+        you reset it. DC1 and ARRAY1 start automatically when power returns, but you must turn on the nodes.
       - - "{fixes:root}"
   redundancy:
     title: Restore redundancy
@@ -144,6 +144,6 @@ tempting:
 lessons:
   - >-
     Two feeds are redundant only if each one can carry the whole load. Keep each PDU at or below 40 percent of
-    its rating.
+    its rating, so that it stays within 80 percent when the other feed fails.
   - >-
     A tripped breaker is a symptom. Find the overload and remove it before you reset the breaker.
