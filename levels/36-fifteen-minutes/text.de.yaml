@@ -21,7 +21,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S, bevorzugter Besitzer NODE1" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
-  - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
+  - { label: Standardgateway, value: "10.1.0.1" }
 objectives:
   work:
     title: Failback für EVS1 zulassen
@@ -41,8 +41,8 @@ objectives:
         jedem Ausfall, welche Komponenten Sie reparieren müssen.
       - >-
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
-        sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
-        einen Techniker. Geben Sie dabei Art und Ort der Störung an.
+        sehen Sie, ob Windows noch reagiert. Wenn beide Knoten laufen, prüfen Sie die Verbindungs-LEDs und
+        pingen Sie das Standardgateway an, bevor Sie EVS1 verschieben.
       - - "{fixes}"
         - >-
           Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher

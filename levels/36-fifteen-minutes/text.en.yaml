@@ -18,7 +18,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S, preferred owner NODE1" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
+  - { label: Default gateway, value: "10.1.0.1" }
 objectives:
   work:
     title: Allow failback for EVS1
@@ -34,8 +34,8 @@ objectives:
         that need repair.
       - >-
         If a node is down, go to the rack and check whether the node has power. On the server screen, check
-        whether Windows is responding. If you cannot fix a fault yourself, call a technician and specify the
-        type of fault and its location.
+        whether Windows is responding. If both nodes are up, check the link lights and ping the default
+        gateway before you move EVS1.
       - - "{fixes}"
         - >-
           Check this hint again after each incident. It lists the repairs for all faults that have occurred so

@@ -19,6 +19,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Standardgateway, value: "10.1.0.1" }
   - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
 objectives:
   work:
@@ -47,8 +48,9 @@ objectives:
         jedem Ausfall, welche Komponenten Sie reparieren müssen.
       - >-
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
-        sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
-        einen Techniker. Geben Sie dabei Art und Ort der Störung an.
+        sehen Sie, ob Windows noch reagiert. Wenn beide Knoten laufen und trotzdem Benutzer betroffen sind,
+        prüfen Sie die Verbindungs-LEDs, das Standardgateway und das Anwendungsprotokoll. Prüfen Sie nach
+        jeder Nachricht von Tom, ob NODE1 EVS1 noch übernehmen kann.
       - - "{fixes}"
         - >-
           Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher
@@ -100,7 +102,7 @@ causes:
         Verschieben Sie die ältesten übernommenen Protokolle auf ein anderes Laufwerk, und stellen Sie die
         Informationsspeicher bereit. Alternativ wählen Sie „Anrufen“ > „Techniker“ und „Das Protokolllaufwerk ist
         voll“. Das dauert 10 Minuten.
-      - Starten Sie eine normale Sicherung, denn ohne diese Protokolle ist kein Rollforward möglich.
+      - Starten Sie in beiden Fällen eine normale Sicherung. Ohne die Protokolle ist kein Rollforward möglich.
     takeaway: >-
       Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
       keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.

@@ -17,6 +17,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
+  - { label: Default gateway, value: "10.1.0.1" }
   - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
 objectives:
   work:
@@ -43,8 +44,9 @@ objectives:
         that need repair.
       - >-
         If a node is down, go to the rack and check whether the node has power. On the server screen, check
-        whether Windows is responding. If you cannot fix a fault yourself, call a technician and specify the
-        type of fault and its location.
+        whether Windows is responding. If both nodes are running but users are affected, check the link
+        lights, the default gateway and the Application log. After each message from Tom, verify that NODE1
+        can still host EVS1.
       - - "{fixes}"
         - >-
           Check this hint again after each incident. It lists the repairs for all faults that have occurred so
@@ -89,9 +91,9 @@ causes:
   second-logs:
     fix:
       - >-
-        Move the oldest committed logs to another drive, and mount the stores. Alternatively, select “Call a
-        technician” and then “The transaction log drive is full”, which takes 10 minutes.
-      - Start a normal backup, because the last one cannot be rolled forward without those logs.
+        Move the oldest committed logs to another drive, and mount the stores. Alternatively, select “Call” >
+        “Technician”, and then select “The transaction log drive is full”, which takes 10 minutes.
+      - In either case, start a normal backup. The last one cannot be rolled forward without those logs.
     takeaway: >-
       A group uses the same disks on every node, so moving the group does not free disk space. Monitor the
       free space on transaction log drives.

@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: Es ist Montag, 7:00 Uhr, und 400 Benutzer lesen ihre E-Mails vom Wochenende. Sie haben
     Bereitschaft, bis in einer Stunde die Tagschicht beginnt. Beide Clusterknoten laufen fehlerfrei.
-    Stromversorgung und Speicherpfade sind redundant ausgelegt. Das Überwachungssystem ist jedoch außer
-    Betrieb. Ihr neuer Kollege Tom ist schon im Büro.
+    Stromversorgung und Speicherpfade sind redundant ausgelegt. Das Überwachungssystem meldet heute jedoch
+    keinen Redundanzverlust. Ihr neuer Kollege Tom ist schon im Büro.
   - >-
     Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Sichern Sie außerdem beide Knoten
     für die automatische Systemwiederherstellung (ASR). Bei Schichtende müssen alle Postfächer verfügbar sein.
@@ -20,6 +20,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
   - { label: Freie Steckdosen, value: "PDU-A, OUT4 bis OUT8" }
+  - { label: Standardgateway, value: "10.1.0.1" }
   - { label: Hilfe bei Reparaturen, value: "„Anrufen“ > „Techniker“ über dem Pager" }
 objectives:
   work:
@@ -48,8 +49,9 @@ objectives:
         jedem Ausfall, welche Komponenten Sie reparieren müssen.
       - >-
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
-        sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
-        einen Techniker. Geben Sie dabei Art und Ort der Störung an.
+        sehen Sie, ob Windows noch reagiert. Wenn beide Knoten laufen und trotzdem Benutzer betroffen sind,
+        prüfen Sie die Verbindungs-LEDs, das Standardgateway und das Anwendungsprotokoll. Prüfen Sie nach
+        jeder Nachricht von Tom, ob NODE1 EVS1 noch übernehmen kann.
       - - "{fixes}"
         - >-
           Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher
@@ -155,7 +157,7 @@ causes:
         Verschieben Sie die ältesten übernommenen Protokolle auf ein anderes Laufwerk, und stellen Sie die
         Informationsspeicher bereit. Alternativ wählen Sie „Anrufen“ > „Techniker“ und „Das Protokolllaufwerk ist
         voll“. Das dauert 10 Minuten.
-      - Starten Sie eine normale Sicherung, denn ohne diese Protokolle ist kein Rollforward möglich.
+      - Starten Sie in beiden Fällen eine normale Sicherung. Ohne die Protokolle ist kein Rollforward möglich.
     takeaway: >-
       Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
       keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.

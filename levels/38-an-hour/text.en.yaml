@@ -6,8 +6,8 @@ briefing:
   - >-
     Situation: It is 7:00 AM on Monday, and 400 users are catching up on their email from the weekend. You are
     on call until the day shift arrives in an hour. The two-node cluster is healthy and has redundant power
-    feeds and storage paths. However, the monitoring system is unavailable. Your new colleague, Tom, has come
-    in early.
+    feeds and storage paths. However, the monitoring system does not report lost redundancy this morning. Your
+    new colleague, Tom, has come in early.
   - >-
     Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
     backup of each node. All mailboxes must be available at the end of the shift. The shift lasts 60 simulated
@@ -19,6 +19,7 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
+  - { label: Default gateway, value: "10.1.0.1" }
   - { label: On-site support, value: "Select “Call” > “Technician” above the pager" }
 objectives:
   work:
@@ -45,8 +46,9 @@ objectives:
         that need repair.
       - >-
         If a node is down, go to the rack and check whether the node has power. On the server screen, check
-        whether Windows is responding. If you cannot fix a fault yourself, call a technician and specify the
-        type of fault and its location.
+        whether Windows is responding. If both nodes are running but users are affected, check the link
+        lights, the default gateway and the Application log. After each message from Tom, verify that NODE1
+        can still host EVS1.
       - - "{fixes}"
         - >-
           Check this hint again after each incident. It lists the repairs for all faults that have occurred so
@@ -140,9 +142,9 @@ causes:
   third-logs:
     fix:
       - >-
-        Move the oldest committed logs to another drive, and mount the stores. Alternatively, select “Call a
-        technician” and then “The transaction log drive is full”, which takes 10 minutes.
-      - Start a normal backup, because the last one cannot be rolled forward without those logs.
+        Move the oldest committed logs to another drive, and mount the stores. Alternatively, select “Call” >
+        “Technician”, and then select “The transaction log drive is full”, which takes 10 minutes.
+      - In either case, start a normal backup. The last one cannot be rolled forward without those logs.
     takeaway: >-
       A group uses the same disks on every node, so moving the group does not free disk space. Monitor the
       free space on transaction log drives.

@@ -9,11 +9,11 @@ briefing:
     schlägt vor, beide Knoten nacheinander neu zu starten.
   - >-
     Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente und lassen Sie sie von
-    einem Techniker reparieren.
+    einem Techniker reparieren. Danach muss der Cluster einen Serverausfall überstehen.
   - >-
     Hinweise: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
-    Technikereinsatz dauert 20 Minuten. Ist das Problem um 10:45 Uhr nicht gelöst, verschiebt Tom EVS1 auf den
-    anderen Knoten. Dabei wird die Verbindung aller Benutzer unterbrochen.
+    Technikereinsatz dauert 20 Minuten. Ist die Störung um 10:45 Uhr noch nicht abgeschlossen, verschiebt Tom
+    EVS1 auf den anderen Knoten. Dabei wird die Verbindung aller Benutzer unterbrochen.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
@@ -111,11 +111,11 @@ tickets:
   private-frames:
     from: Tom, Ihr Kollege
     says: >-
-      Es gibt schon wieder Warnungen, immer paarweise. Ich habe nachgesehen, aber alle LEDs leuchten grün.
+      Im Systemprotokoll kamen gerade mehrere Warnungen auf einmal. Jetzt sieht wieder alles normal aus.
   public-frames:
     from: Tom, Ihr Kollege
     says: >-
-      Es gibt schon wieder Warnungen, immer paarweise. Ich habe nachgesehen, aber alle LEDs leuchten grün.
+      Im Systemprotokoll kamen gerade mehrere Warnungen auf einmal. Jetzt sieht wieder alles normal aus.
   noise-path:
     from: Storage-Team
     says: >-

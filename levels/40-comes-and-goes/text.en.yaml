@@ -9,9 +9,10 @@ briefing:
     restarting both nodes, one at a time.
   - >-
     Task: Watch for intermittent faults. Identify the failing component, and call a technician to repair it.
+    After the repair, the cluster must survive a server failure.
   - >-
     Advice: Before you call a technician, wait for the fault to recur so that you can confirm the cause. Each
-    technician visit takes 20 minutes. Unless the problem is resolved by 10:45 AM, Tom will move EVS1 to the
+    technician visit takes 20 minutes. If the incident is still open at 10:45 AM, Tom will move EVS1 to the
     other node, which interrupts all users.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
@@ -96,11 +97,11 @@ tickets:
   private-frames:
     from: Tom, your colleague
     says: >-
-      I'm seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
+      I just saw a burst of warnings in the System log. Everything looks fine again now.
   public-frames:
     from: Tom, your colleague
     says: >-
-      I'm seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
+      I just saw a burst of warnings in the System log. Everything looks fine again now.
   noise-path:
     from: Storage team
     says: Just so you know, the array reported a port error, but it has already cleared.

@@ -6,14 +6,15 @@ briefing:
   - >-
     Situation: Es ist Mittwoch, 7:00 Uhr, und Sie haben Bereitschaft für 500 Benutzer. Die Nachtschicht hat
     zuletzt noch die IP-Adresse von EVS1 geändert. Alle Ressourcen sind online, doch beim Helpdesk ist ein
-    Ticket offen: Viele Benutzer erhalten keine Verbindung. Heute Morgen nehmen mehrere andere Teams
-    Änderungen vor. Um 8:45 Uhr führt Ihr Kollege Tom den monatlichen Failovertest durch.
+    Ticket offen: Benutzer erhalten keine Verbindung. Heute Morgen nehmen mehrere andere Teams Änderungen vor.
+    Um 8:45 Uhr führt Ihr Kollege Tom den monatlichen Failovertest durch.
   - >-
     Aufgabe: Lösen Sie das offene Ticket und bearbeiten Sie danach alle weiteren Störungen. Ermitteln Sie die
     Ursache, bevor Sie eingreifen, denn auch ein unnötiger Neustart oder ein unnötiges Failover verursacht
     Ausfallzeit. Bei Schichtende um 9:30 Uhr müssen alle Postfächer verfügbar sein.
   - >-
-    Hinweise: Die Zeit zwischen den Störungen können Sie vorspulen.
+    Hinweise: Die Zeit zwischen den Störungen können Sie vorspulen. Nicht jedes Problem erscheint im
+    Systemprotokoll. Prüfen Sie deshalb auch das Anwendungsprotokoll.
 plan:
   - label: Cluster
     value: 'MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2'
@@ -102,7 +103,7 @@ causes:
     question: In welche Adresse wird der Name EVS1 aufgelöst, und welche Adresse verwendet die Gruppe?
   foreign-record:
     fix:
-      - Löschen Sie in der Konsole „DNS und WINS“ den Hosteintrag für EVS1.
+      - Löschen Sie in der Konsole „DNS und WINS“ den Hosteintrag für EVS1. Legen Sie keinen neuen an.
       - >-
         Schalten Sie in der Clusterverwaltung die Ressource EVS1 Network Name offline. Schalten Sie dann die
         Gruppe EVS1 online, damit der Name seine Adresse registriert.

@@ -4,7 +4,7 @@ summary: >-
 briefing:
   - >-
     Situation: It is 7:00 AM on Wednesday, and you are on call for 500 users. The night shift has just changed
-    the IP address of EVS1 and gone home. All resources are online, but the help desk has an open ticket: many
+    the IP address of EVS1 and gone home. All resources are online, but the help desk has an open ticket:
     users cannot connect. Several other teams are making changes this morning. At 8:45 AM, your colleague Tom
     will run the monthly failover test.
   - >-
@@ -12,7 +12,8 @@ briefing:
     because an unnecessary restart or failover also causes downtime. All mailboxes must be available when the
     shift ends at 9:30 AM.
   - >-
-    Advice: Between incidents, you can select “Skip to the next alert”.
+    Advice: Between incidents, you can select “Skip to the next alert”. Not every problem appears in the
+    System log, so check the Application log as well.
 plan:
   - label: Cluster
     value: 'MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2'
@@ -91,7 +92,7 @@ causes:
     question: Which address does the name EVS1 resolve to, and which address does the group use?
   foreign-record:
     fix:
-      - In the DNS and WINS console, delete the host record for EVS1.
+      - In the DNS and WINS console, delete the host record for EVS1. Do not re-create it manually.
       - >-
         In Cluster Administrator, take the EVS1 Network Name resource offline. Then bring the EVS1 group
         online, so that the name registers its address.
