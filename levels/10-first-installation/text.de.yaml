@@ -11,10 +11,9 @@ briefing:
     Aufgabe: Installieren Sie eine geeignete Windows-Edition und erstellen Sie den Cluster. Noch heute müssen
     Postfächer für 150 Benutzer verfügbar sein.
   - >-
-    Hinweise: Bis der Cluster erstellt ist, darf nur ein Server auf die gemeinsamen Datenträger zugreifen.
-    Andernfalls kann ein Server die Daten des anderen überschreiben. Konfigurieren Sie zuerst die Netzwerke.
-    Richten Sie dann die Datenträger ein, während nur ein Server läuft. Erstellen Sie den Cluster, bevor Sie
-    den zweiten Server wieder einschalten.
+    Hinweise: Greifen zwei Server ohne Clusterdienst auf denselben Datenträger zu, kann einer die Daten des
+    anderen überschreiben. Konfigurieren Sie zuerst die Netzwerke. Richten Sie dann die Datenträger ein,
+    während nur ein Server läuft. Erstellen Sie den Cluster, bevor Sie den zweiten Server wieder einschalten.
   - >-
     Tools: Sie benötigen Windows-Setup, die Netzwerkverbindungen, die Eingabeaufforderung, „System“ in der
     Systemsteuerung, die Datenträgerverwaltung, Active Directory-Benutzer und -Computer, die
@@ -22,8 +21,8 @@ briefing:
 plan:
   - { label: Windows, value: "Computernamen NODE1 und NODE2, Arbeitsgruppe WORKGROUP, Edition nach Wahl" }
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
-  - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
-  - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
+  - { label: NODE1, value: "Public (NIC1) {plan:NODE1.address}, Private (NIC2) {plan:NODE1.address.2}" }
+  - { label: NODE2, value: "Public (NIC1) {plan:NODE2.address}, Private (NIC2) {plan:NODE2.address.2}" }
   - label: Subnetzmasken und Gateway
     value: Public 255.255.0.0, Gateway 10.1.0.1; Private 255.255.255.0, kein Gateway, kein DNS-Server
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
@@ -103,7 +102,7 @@ objectives:
         - >-
           Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
           Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
-          und das Netzwerk Public.
+          und das Netzwerk, mit dem NIC1 verbunden ist.
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.

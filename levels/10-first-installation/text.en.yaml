@@ -11,9 +11,9 @@ briefing:
     Task: Install a suitable edition of Windows and build the cluster. Mailboxes for 150 users must be
     available by this evening.
   - >-
-    Advice: Until you create the cluster, allow only one server to access the shared disks. Otherwise, the
-    servers can overwrite each other's data. Configure the networks first, and then prepare the disks with
-    only one server running. Create the cluster before you turn the second server back on.
+    Advice: Servers that share a disk without the Cluster service can overwrite each other's data. Configure
+    the networks first, and then prepare the disks with only one server running. Create the cluster before you
+    turn the second server back on.
   - >-
     Tools: You need Windows Setup, Network Connections, a command prompt, System in Control Panel, Disk
     Management, Active Directory Users and Computers, Cluster Administrator, Add or Remove Programs, and
@@ -21,8 +21,8 @@ briefing:
 plan:
   - { label: Windows, value: "Computer names NODE1 and NODE2, workgroup WORKGROUP, edition of your choice" }
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
-  - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
-  - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
+  - { label: NODE1, value: "Public (NIC1) {plan:NODE1.address}, Private (NIC2) {plan:NODE1.address.2}" }
+  - { label: NODE2, value: "Public (NIC1) {plan:NODE2.address}, Private (NIC2) {plan:NODE2.address.2}" }
   - label: Subnet masks and gateway
     value: Public 255.255.0.0, gateway 10.1.0.1; Private 255.255.255.0, no gateway, no DNS server
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
@@ -89,7 +89,8 @@ objectives:
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
           Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
-          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the network that NIC1 is
+          connected to.
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
           enter EVS1 as the network name.

@@ -13,10 +13,10 @@ briefing:
     Aufgabe: Erstellen Sie auf EVS2 eine Speichergruppe und einen Postfachspeicher für den Vertrieb.
     Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beseitigen Sie außerdem die Ursache des
     Fehlalarms, damit dieser keine echte Störung verdeckt. Beim Ausfall eines Datenträgers dürfen Datenbank
-    und Transaktionsprotokolle nicht zugleich verloren gehen.
+    und Transaktionsprotokolle nicht zugleich verloren gehen. Jeder Knoten muss weiterhin beide virtuellen
+    Server ausführen können.
   - >-
-    Hinweise: Der leere Datenträger U ist für die Protokolle vorgesehen. Jedes Postfach darf beim Verschieben
-    einige Sekunden gesperrt sein.
+    Hinweise: Der leere Datenträger U ist für die Protokolle vorgesehen.
   - >-
     Tools: Sie benötigen den Exchange-System-Manager. Sie finden ihn auf jedem Knoten im Startmenü.
 plan:
@@ -91,9 +91,9 @@ lessons:
     Die Daten eines virtuellen Servers müssen auf Datenträgern seiner eigenen Clustergruppe gespeichert sein.
     Verwenden Sie für Transaktionsprotokolle und Datenbanken getrennte Datenträger.
   - >-
-    Beim Verschieben eines Postfachs ist nur dieses Postfach für wenige Sekunden gesperrt. Wenn Sie eine
-    Datenbank verschieben oder ihre Bereitstellung aufheben, sind die darin enthaltenen Postfächer erst nach
-    dem erneuten Bereitstellen wieder verfügbar.
+    Beim Verschieben eines Postfachs ist nur dieses Postfach kurzzeitig gesperrt. Wenn Sie eine Datenbank
+    verschieben oder ihre Bereitstellung aufheben, sind die darin enthaltenen Postfächer erst nach dem
+    erneuten Bereitstellen wieder verfügbar.
   - >-
     Ein dauerhafter Fehlalarm kann echte Störungen verdecken. Überwachen Sie nur die Dienste, die auf dem
     jeweiligen Server laufen sollen.

@@ -11,7 +11,8 @@ briefing:
   - >-
     Task: On EVS2, create a storage group and a mailbox store for the sales department. Move the department's
     120 mailboxes to the new store. Then resolve the false alarm so that it does not hide a real problem. A
-    single disk failure must not destroy both the database and its transaction logs.
+    single disk failure must not destroy both the database and its transaction logs, and either node must be
+    able to host both virtual servers.
   - >-
     Advice: Disk U is empty and reserved for the logs.
   - >-
@@ -69,6 +70,6 @@ lessons:
     You must store each virtual server's data on disks in that server's cluster group. Keep transaction logs
     and databases on separate disks.
   - >-
-    Moving a mailbox interrupts access for one user and takes only a few seconds. If you move a database or
+    Moving a mailbox briefly interrupts access for only that mailbox's user. If you move a database or
     dismount a store, all mailboxes in that store are unavailable until it is mounted again.
   - A persistent false alarm can hide a real failure. Monitor only the services that each server requires.

@@ -10,8 +10,9 @@ briefing:
   - >-
     Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen ASR-Sicherungssatz (automatische
     Systemwiederherstellung). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie nach
-    dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her. Nach Abschluss der
-    Arbeiten muss das Failback wieder zugelassen sein.
+    dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her. Wenn dieser dem
+    Cluster wieder beitritt, muss EVS1 auf dem anderen Knoten bleiben. Danach muss das Failback zugelassen
+    sein.
   - >-
     Tools: Sie benötigen das Programm „Sicherung“ und die Clusterverwaltung.
 plan:
@@ -92,11 +93,11 @@ lessons:
     Ein ASR-Sicherungssatz besteht aus dem Sicherungsmedium und der zugehörigen Diskette. Eine verlorene Diskette
     können Sie auf einem anderen Computer aus der Sicherung neu erstellen.
   - >-
+    Deaktivieren Sie das Failback für die Dauer der Wiederherstellung. Andernfalls verschiebt der Cluster die
+    Gruppe auf den wiederhergestellten Knoten, bevor Sie diesen prüfen können.
+  - >-
     Speichern Sie eine Sicherung nie auf demselben Datenträger wie die Originaldaten. Andernfalls geht bei
     einem Ausfall des Datenträgers auch die Sicherung verloren.
   - >-
     ASR stellt Windows, die installierten Anwendungen und die Clustermitgliedschaft wieder her. Die aktuelle
     Clusterkonfiguration erhält der Knoten beim Beitritt. Exchange-Datenbanken müssen Sie separat sichern.
-  - >-
-    Deaktivieren Sie das Failback für die Dauer der Wiederherstellung. Andernfalls verschiebt der Cluster die
-    Gruppe auf den wiederhergestellten Knoten, bevor Sie diesen prüfen können.

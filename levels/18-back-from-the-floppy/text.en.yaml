@@ -10,7 +10,8 @@ briefing:
   - >-
     Task: Before the disk fails, create an Automated System Recovery (ASR) backup set for each node. Each set
     consists of a tape and a matching floppy disk. After EVS1 fails over, replace the failed disk and restore
-    the node. When the recovery is complete, allow failback again.
+    the node. EVS1 must stay on the surviving node when the restored node rejoins the cluster. After that,
+    leave failback enabled.
   - >-
     Tools: You need the Backup utility and Cluster Administrator.
 plan:
@@ -72,10 +73,10 @@ lessons:
   - >-
     An ASR backup set consists of the backup media and a matching floppy disk. If the floppy disk is lost,
     you can re-create it from the backup on another computer.
+  - >-
+    Prevent failback while you restore a node, and re-enable it afterward. Otherwise, the cluster moves the
+    group to the restored node before you can verify that the node is healthy.
   - Do not store a backup on the disk that you are backing up. If the disk fails, you also lose the backup.
   - >-
     ASR restores Windows, installed applications, and cluster membership. The node receives the current
     cluster configuration when it rejoins. Exchange databases require a separate backup.
-  - >-
-    Prevent failback while you restore a node, and re-enable it afterward. Otherwise, the cluster moves the
-    group to the restored node before you can verify that the node is healthy.

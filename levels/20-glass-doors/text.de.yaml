@@ -9,7 +9,7 @@ briefing:
     dieser Adresse ist aber noch kein Server erreichbar.
   - >-
     Aufgabe: Erstellen Sie einen Netzwerklastenausgleich-Cluster (NLB-Cluster) mit den Hosts WEB1 und WEB2.
-    NLB verteilt die Verbindungen auf die Hosts und erkennt den Ausfall eines Hosts innerhalb von Sekunden.
+    Der Cluster soll nur HTTP- und HTTPS-Verbindungen verteilen.
   - >-
     Hinweise: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Die beiden Front-End-Server leiten
     Anforderungen an EVS1 weiter und enthalten selbst keine Postfächer. Verlassen Sie sich nicht allein auf
@@ -24,7 +24,7 @@ plan:
   - { label: Portregeln, value: "TCP-Ports 80 und 443, mehrere Hosts, einfache Affinität" }
 objectives:
   doors:
-    title: Outlook Web Access bereitstellen
+    title: NLB-Cluster nach Vorgabe erstellen
     hints:
       - >-
         Für NLB benötigt jeder Host eine statische IP-Adresse. Einer der beiden Server hat noch keine
@@ -36,7 +36,8 @@ objectives:
       - - Öffnen Sie auf WEB2 die Netzwerkverbindungen und weisen Sie NIC1 die statische IP-Adresse zu.
         - >-
           Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager und wählen Sie „Cluster“ > „Neu“. Geben Sie
-          die IP-Adresse und den vollqualifizierten Domänennamen des Clusters ein.
+          die IP-Adresse und den vollqualifizierten Domänennamen des Clusters ein. Ersetzen Sie auf der Seite
+          „Portregeln“ die Standardregel durch je eine Regel für die TCP-Ports 80 und 443.
         - >-
           Geben Sie auf der Seite „Verbinden“ den Host WEB1 ein und wählen Sie dessen Netzwerkverbindung aus.
           Legen Sie dann die Priorität 1 fest und klicken Sie auf „Fertig stellen“.

@@ -8,8 +8,8 @@ briefing:
     mailboxes. Another 100 users need Outlook Web Access at mail.corp.example, but no server responds at
     that address yet.
   - >-
-    Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. NLB distributes
-    connections between the hosts and detects a host failure within seconds.
+    Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. Load-balance only
+    HTTP and HTTPS traffic.
   - >-
     Advice: Do not use a server cluster for WEB1 and WEB2. These front-end servers forward requests to EVS1
     and do not store mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in the
@@ -24,7 +24,7 @@ plan:
   - { label: Port rules, value: "TCP ports 80 and 443, multiple hosts, single affinity" }
 objectives:
   doors:
-    title: Make Outlook Web Access available
+    title: Create the NLB cluster with the planned settings
     hints:
       - >-
         NLB requires a static IP address on each host. One of the two servers does not have a static address
@@ -35,7 +35,8 @@ objectives:
       - - On WEB2, open Network Connections and assign the static IP address to NIC1.
         - >-
           On WEB1, open Network Load Balancing Manager and select “Cluster” > “New”. Enter the cluster's IP
-          address and fully qualified domain name.
+          address and fully qualified domain name. On the “Port Rules” page, replace the default rule with one
+          rule for TCP port 80 and one for TCP port 443.
         - >-
           On the “Connect” page, enter WEB1 and select its network connection. Then set the priority to 1 and
           select “Finish”.

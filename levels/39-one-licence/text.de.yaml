@@ -10,7 +10,8 @@ briefing:
     von NODE2.
   - >-
     Aufgabe: Planen Sie für EVS1 eine monatliche Wartung, die erstmals heute um 22:00 Uhr beginnt. Führen Sie
-    außerdem bis morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch.
+    außerdem bis morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch. Am Ende muss jeder virtuelle
+    Server auf seinem ursprünglichen Knoten laufen.
   - >-
     Hinweise: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren. Für
     die Wartung hebt GOexchange die Bereitstellung der Datenbanken mehrere Stunden lang auf. Den Benutzern
@@ -61,7 +62,7 @@ objectives:
     title: Wartung der EVS2-Speicher durchführen
     hints:
       - >-
-        EVS2 lief auf demselben Knoten, und der Auftrag war für alle Datenbanken konfiguriert. Prüfen Sie im
+        Ein Auftrag für „Alle Speicher“ erfasst nicht immer alle Datenbanken des Knotens. Prüfen Sie im
         Bericht unter „Verlauf“, welche Datenbanken tatsächlich gewartet wurden.
       - >-
         GOexchange führt die Wartung nur für den virtuellen Server aus, dem die Lizenz zugewiesen ist. Sie

@@ -9,7 +9,8 @@ briefing:
     Exchange stores. An electrician is working behind the rack near NODE2 tonight.
   - >-
     Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. In addition, complete a
-    one-time maintenance run on EVS2 by 10:00 AM tomorrow.
+    one-time maintenance run on EVS2 by 10:00 AM tomorrow. When you finish, each virtual server must be on its
+    original node.
   - >-
     Advice: You have only one license. The license is tied to the first node on which you install GOexchange.
     Stores are dismounted for several hours during maintenance. Users have been told to expect one maintenance
@@ -57,7 +58,7 @@ objectives:
     title: Complete maintenance on the EVS2 stores
     hints:
       - >-
-        EVS2 was on the same node, and the job was configured for all stores. Under “History”, open the job
+        A job for “All stores” does not always cover every store on the node. Under “History”, open the job
         report to see which stores were actually processed.
       - >-
         GOexchange processes only the virtual server for which it is licensed. You can reassign the license
