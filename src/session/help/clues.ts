@@ -52,6 +52,8 @@ export type Symptom =
   | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
   /** The trainee has created one of the solution's resources incorrectly. */
   | { readonly kind: 'wrongGroup' | 'wrongType'; readonly resource: string }
+  /** The trainee has created the cluster with a quorum that cannot complete the lab. */
+  | { readonly kind: 'wrongQuorum' }
   /** A year's announced change, a colleague's proposal or the report of a cause is open. */
   | { readonly kind: 'change' | 'proposal' | 'report' }
   /** Users have reported a problem that is not an outage. */
@@ -104,6 +106,7 @@ export function findStepSymptom({
   if (purpose.kind === 'repair') return toSymptom(purpose.problem);
   if (purpose.kind !== 'prepare') return null;
   const { next } = purpose;
+  if (next.type === 'createCluster') return { kind: 'wrongQuorum' };
   if (next.type === 'createResource') {
     const kind = command.type === 'changeResourceGroup' ? 'wrongGroup' : 'wrongType';
     return { kind, resource: next.resource };

@@ -9,6 +9,7 @@ import { isProblemPresent, isSameProblem, listDamage, type Problem } from '../re
 import type { Session } from '../session-types.ts';
 import { listRemainingSteps } from './follow-plan.ts';
 import { findDelayEnd, isOpen } from './gate.ts';
+import { listMetObjectives } from './milestones.ts';
 import { listRoutes, matchSteps, type RunStep } from './open-steps.ts';
 import type { HelpPlan, Obstacle, Retreat, ReturnPoint } from './plan-types.ts';
 import { describeUnmet, finishRun, playRoute } from './play-route.ts';
@@ -86,6 +87,20 @@ class Search {
     return outcome.isWon ? outcome : null;
   }
 
+  /** The trainee may have met an objective in another way, which makes the solution's steps for it needless. */
+  private playWithoutMetSteps(
+    session: Session,
+    route: readonly RunStep[],
+    solution: readonly RunStep[],
+  ): Outcome | null {
+    const met = listMetObjectives(session.frame().world);
+    const needed = route.filter(
+      ({ objective = '', cause }) => cause !== undefined || !met.includes(objective),
+    );
+    if (needed.length === route.length) return null;
+    return this.play(session, (trial) => playRoute(trial, needed, solution));
+  }
+
   /** Returns the best way to the end, or the first attempt if none gets there. */
   complete(session: Session, isEnough: (outcome: Outcome) => boolean = isPerfect): Outcome {
     const solution = matchSteps(session);
@@ -96,7 +111,9 @@ class Search {
           for (const problem of first) if (isProblemPresent(trial.world, problem)) tryRepair(trial, problem);
           playRoute(trial, route, solution);
         });
-      const plain = playWith([]);
+      const whole = playWith([]);
+      const shorter = isEnough === isPerfect ? this.playWithoutMetSteps(session, route, solution) : null;
+      const plain = shorter !== null && isNoWorse(shorter, whole) ? shorter : whole;
       // What is broken now should be repaired now, unless that only adds steps.
       const early = isEnough === isPerfect ? listPostponedRepairs(session, plain) : [];
       const eager = early.length > 0 ? playWith(early) : plain;

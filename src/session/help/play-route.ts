@@ -16,12 +16,13 @@ import {
 import { minutes } from '#kernel';
 import { needsOnlyTime } from '../pace/automatic-pace.ts';
 import { listDamage } from '../repairs/problems.ts';
+import { moveQuorumTo } from '../repairs/quorum-repairs.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import { adaptCommand } from './adapt-command.ts';
 import { listMetObjectives } from './milestones.ts';
 import { findDueTime, holdsUp, isStepDone, listOwnNames, type RunStep, resolveStep } from './open-steps.ts';
 import type { Obstacle, Purpose } from './plan-types.ts';
-import { correctResource, stopsFailedResource } from './resource-steps.ts';
+import { correctResource, findUnusedQuorumDisk, stopsFailedResource } from './resource-steps.ts';
 import { isAtRest } from './rest.ts';
 import { finishRollingUpdate, isUpdateCommand } from './rolling-update.ts';
 import { hasMisplacedCable } from './step-completion.ts';
@@ -264,8 +265,20 @@ function listColleagueFixes({ world, session }: Trial): readonly Command[] {
   return fix?.script.map(({ command }) => command) ?? [];
 }
 
+/** Moves the quorum to the solution's disk, if the trainee has created the cluster with another. */
+function correctQuorum(trial: Trial, { command: next }: RunStep): void {
+  const disk = findUnusedQuorumDisk(trial.world, next);
+  if (disk === undefined) return;
+  trial.attempt((copy) => {
+    copy.waitForRest('cluster');
+    copy.run(moveQuorumTo(copy.world, disk), { kind: 'prepare', next });
+    return findUnusedQuorumDisk(copy.world, next) === undefined;
+  });
+}
+
 export function playRoute(trial: Trial, route: readonly RunStep[], solution: readonly RunStep[]): void {
   for (const command of listColleagueFixes(trial))
     if (trial.give(command, { kind: 'solution' }) === 'given') trial.waitForRest('cluster');
+  for (const step of solution) correctQuorum(trial, step);
   new RoutePlayer(trial, solution).play(route);
 }

@@ -1,5 +1,5 @@
 import type { Command, CommandOf, World } from '#domain';
-import { findGroupByName, findResourceByName, resourceState } from '#domain/selectors';
+import { findGroupByName, findResourceByName, quorumResource, resourceState, rows } from '#domain/selectors';
 
 /**
  * Lists the commands that correct a resource which the trainee created with the solution's name, but with
@@ -21,4 +21,14 @@ export function stopsFailedResource(world: World, command: Command): boolean {
   const resource =
     command.type === 'offlineResource' ? findResourceByName(world, command.resource) : undefined;
   return resource !== undefined && resourceState(world, resource.id) === 'Failed';
+}
+
+/** Returns the disk resource that a solution step selects as the quorum, if the trainee's cluster uses another. */
+export function findUnusedQuorumDisk(world: World, command: Command): string | undefined {
+  if (command.type !== 'createCluster') return undefined;
+  const disk = rows(world, 'resource').find(
+    ({ parameters }) =>
+      world.entities.disk[parameters.disk ?? 'disk:']?.volume?.letter === command.quorumDisk,
+  );
+  return disk === quorumResource(world) ? undefined : disk?.name;
 }

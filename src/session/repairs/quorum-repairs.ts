@@ -38,6 +38,12 @@ function selectQuorum(world: World, resource: string): Procedure {
   );
 }
 
+/** Adds a disk to the cluster group, and makes it the quorum. */
+export function* moveQuorumTo(world: World, disk: string): Procedure {
+  const moved = yield* changeGroup(world, disk, getClusterGroupName(world));
+  return yield* selectQuorum(yield* issue(moved, { type: 'onlineResource', resource: disk }), disk);
+}
+
 /** Returns the quorum to the resource that held it at the start, or else to a disk outside the virtual servers. */
 export const moveQuorumOffDataDisk: Repair = (world, _, start) => {
   const spare = rows(world, 'resource').find(

@@ -90,6 +90,44 @@ describe('the hints of a lab (H5)', () => {
   });
 });
 
+describe('a way other than the solution’s', () => {
+  function listAdvice(session: Session) {
+    const advice: string[] = [];
+    const run = followHelp(session, {
+      onStep: (step) =>
+        step.kind !== 'wait' && advice.push(step.kind === 'act' ? step.command.type : step.kind),
+    });
+    expect(run.session.report().medal).toBe('gold');
+    return advice;
+  }
+
+  it.each(['T', 'Majority Node Set'])('is corrected by moving the quorum from %s (Q-5)', (quorumDisk) => {
+    const session = start('23-the-smallest-disk');
+    submitAll(session, [{ ...listSolution(session)[0], quorumDisk } as Command]);
+    wait(session, minutes(5));
+    expect(readHints(session).clue).toMatch(/unsuitable quorum resource/);
+    const advice = listAdvice(session);
+    expect(advice).toContain('setQuorum');
+    expect(advice).not.toContain('undo');
+  });
+
+  it('is accepted if it has met the objective', () => {
+    const eviction = start('25-the-one-that-stays');
+    submitAll(eviction, [{ type: 'stopClusterService', node: 'NODE2' }]);
+    wait(eviction, minutes(5));
+    submitAll(eviction, [{ type: 'evictNode', node: 'NODE2' }]);
+    expect(listAdvice(eviction)).not.toContain('shutDownComputer');
+
+    const lists = start('21-nobody-takes-everything');
+    const targets = { EVS1: [3, 4, 2], STOCK: [2, 4, 3], ORDERS: [4, 2, 3] };
+    for (const [group, order] of Object.entries(targets))
+      submitAll(lists, [
+        { type: 'setGroupProperties', group, preferredOwners: [1, ...order].map((n) => `NODE${n}`) },
+      ]);
+    expect(listAdvice(lists).filter((one) => one === 'setGroupProperties')).toHaveLength(1);
+  });
+});
+
 describe('a test that comes too early', () => {
   it('is explained by the weaknesses that it found', () => {
     const { session } = missTheTest();

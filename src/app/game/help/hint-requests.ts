@@ -27,6 +27,10 @@ export function getHintRequests(game: Game): HintRequests {
 export const listOpenObjectives = ({ director }: Game): readonly ObjectiveView[] =>
   director.objectives().filter(({ state, isUndone }) => state === 'open' || isUndone);
 
+/** While an earlier objective needs work, a later one must not suggest letting the simulation run. */
+export const isActionable = ({ director }: Game, { id, progress, isUndone }: ObjectiveView): boolean =>
+  isUndone || !progress.isAwaited || id === director.current()?.id;
+
 /** The third hint needs a plan. A year has none, because its consultant is the paid answer. */
 export const countGeneralHints = ({ session }: Game): number => (canPlanHelp(session) ? 3 : 2);
 

@@ -2,6 +2,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
+import { isActionable } from '../../game/help/hint-requests.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { Card } from '../../shell/controls/card.tsx';
@@ -44,8 +45,7 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
                 </span>
               </span>
             </p>
-            {/* While an earlier objective needs work, a later one must not suggest letting the simulation run. */}
-            {view.state === 'open' && (view.id === director.current()?.id || !view.progress.isAwaited) && (
+            {view.state === 'open' && isActionable(game, view) && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
             <ColleagueTask view={view} text={text} />

@@ -5,6 +5,7 @@ import type { Game } from '../../../game/game.ts';
 import {
   countGeneralHints,
   getHintRequests,
+  isActionable,
   listOpenObjectives,
   revealHints,
 } from '../../../game/help/hint-requests.ts';
@@ -68,7 +69,7 @@ export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProp
     ];
   };
   const listAllHints = () => {
-    const open = listOpenObjectives(game);
+    const open = listOpenObjectives(game).filter((view) => isActionable(game, view));
     return open.length > 0
       ? open.flatMap((view) => listHints(view, open.length === 1))
       : [toNextHint(null, getHintRequests(game).general.get(), countGeneralHints(game))];
