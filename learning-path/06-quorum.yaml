@@ -9,6 +9,7 @@ labs:
   - 23-the-smallest-disk
   - 25-the-one-that-stays
   - 13-majority-over-two-sites
+extraLabs: [23-the-smallest-disk]
 handbook: [quorum, arbitration, majority, rescue]
 practice: [quorum, arbitration, single-quorum, majority, rescue]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

@@ -11,6 +11,7 @@ labs:
   - 10-first-installation
   - 11-the-last-one-out
   - 24-one-node-at-a-time
+extraLabs: [09-from-the-catalogue]
 handbook: [requirements, before-exchange, node-states, rolling-upgrade]
 practice:
   - requirements

@@ -10,6 +10,7 @@ labs:
   - 21-nobody-takes-everything
   - 22-the-dice-decide
   - 17-two-at-work
+extraLabs: [22-the-dice-decide, 17-two-at-work]
 handbook: [owners, anti-affinity, failback, modes, active-active]
 practice: [owners, anti-affinity, failback, modes, active-active, evs-limits]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

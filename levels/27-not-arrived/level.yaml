@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 27-not-arrived
 chapter: cases
-course: { minutes: 15, difficulty: 2, skills: [diagnosis, failover], buildsOn: [26-another-colleague] }
+course: { minutes: 15, difficulty: 2, skills: [diagnosis, failover], buildsOn: [06-somebody-elses-cluster] }
 weekday: tuesday
 starts: "07:40"
 deadline: 4h

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 28-the-red-light
 chapter: cases
-course: { minutes: 15, difficulty: 2, skills: [diagnosis, windows], buildsOn: [26-another-colleague] }
+course: { minutes: 15, difficulty: 2, skills: [diagnosis, windows], buildsOn: [06-somebody-elses-cluster] }
 weekday: monday
 starts: "09:10"
 deadline: 4h

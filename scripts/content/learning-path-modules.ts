@@ -39,6 +39,7 @@ export function compileLearningPath(modules: readonly LearningModule[]): Modules
     title: module.title,
     labs: module.labs,
     optionalLabs: module.optionalLabs,
+    extraLabs: module.extraLabs,
     track: module.track,
     standalone: module.standalone,
     introductionMinutes: estimateIntroductionMinutes(module),

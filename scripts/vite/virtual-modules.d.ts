@@ -36,7 +36,10 @@ declare module 'virtual:learning-path' {
 
   /** The metadata that the course map shows before a module is loaded. */
   export interface ModuleIndexEntry
-    extends Pick<LearningModule, 'id' | 'title' | 'labs' | 'optionalLabs' | 'track' | 'standalone'> {
+    extends Pick<
+      LearningModule,
+      'id' | 'title' | 'labs' | 'optionalLabs' | 'extraLabs' | 'track' | 'standalone'
+    > {
     /** The position on the path, counted from 1. */
     readonly number: number;
     readonly introductionMinutes: number;

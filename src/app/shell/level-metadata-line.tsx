@@ -1,5 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
+import { isExtraLab } from '../platform/progress/course-order.ts';
 import { useServices } from '../platform/services.ts';
 import { useStore } from '../platform/store/external-store.ts';
 
@@ -12,6 +13,7 @@ export function LevelMetadataLine({ levelId }: { readonly levelId: string }) {
   const { minutes, difficulty, skills } = course;
   return (
     <p className="course-line">
+      {isExtraLab(levelId) && <strong>{t('course.extraLab')} · </strong>}
       {t('course.minutes', { minutes })} · {t(`course.difficulty.${difficulty}`)} ·{' '}
       {skills.map((skill) => t(`course.skill.${skill}`)).join(', ')}
     </p>

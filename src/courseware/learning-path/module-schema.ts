@@ -83,6 +83,10 @@ export const learningModuleSchema = z.strictObject({
     .describe(
       'The labs without which the module is complete. List every lab that you add to a released module.',
     ),
+  extraLabs: z
+    .array(name)
+    .optional()
+    .describe('The labs that repeat another lab. They are optional practice, and the track leads past them.'),
   track: z
     .enum(['exchange', 'troubleshooting', 'design', 'current'])
     .describe('The track that lists the module. The modules of a track are consecutive.'),

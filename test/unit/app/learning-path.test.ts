@@ -13,6 +13,7 @@ import {
 import {
   findModuleOfLevel,
   formatLabNumber,
+  isExtraLab,
   levelsInTeachingOrder,
 } from '../../../src/app/platform/progress/course-order.ts';
 import {
@@ -24,6 +25,7 @@ import {
   listCountedSteps,
   moveToStep,
   pathSteps,
+  selectSteps,
 } from '../../../src/app/platform/progress/learning-path.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
 import { recommendNextLevel } from '../../../src/app/platform/progress/next-level.ts';
@@ -53,6 +55,11 @@ describe('the modules', () => {
       expect(levelIds.slice(0, index), id).toEqual(expect.arrayContaining([...(course?.buildsOn ?? [])]));
   });
 
+  it('have no lab that builds on optional practice, and none of it in the core course', () => {
+    const needed = levelsInTeachingOrder.flatMap(({ course }) => course?.buildsOn ?? []);
+    expect([...needed, ...coreSteps.map(({ id }) => id)].filter(isExtraLab)).toEqual([]);
+  });
+
   it.each(moduleIndex)('$id has an introduction of at most five minutes', ({ introductionMinutes }) => {
     expect(introductionMinutes).toBeLessThanOrEqual(5);
   });
@@ -78,7 +85,9 @@ describe('the modules', () => {
       screenIds.length + module.check.length,
     );
     for (const { taughtBy } of module.check) expect(screenIds).toContain(taughtBy);
-    for (const lab of module.optionalLabs ?? []) expect(module.labs).toContain(lab);
+    expect(module.labs).toEqual(
+      expect.arrayContaining([module.optionalLabs ?? [], module.extraLabs ?? []].flat()),
+    );
     for (const page of module.handbook) expect(handbook.page).toHaveProperty(page);
     for (const figure of module.introduction.flatMap(({ figure }) => figure ?? [])) {
       if ('diagram' in figure) expect(handbook.drawing).toHaveProperty(figure.diagram);
@@ -102,7 +111,7 @@ describe('the next step', () => {
       visited.push(step.id);
       progress = step.kind === 'lab' ? mergeProgress(progress, won([step.id])) : completeStep(progress, step);
     }
-    const course = pathSteps.flatMap(({ id, module }) => (module.standalone ? [] : id));
+    const course = pathSteps.flatMap(({ id, module }) => (module.standalone || isExtraLab(id) ? [] : id));
     expect(visited).toEqual([levelIds[0], 'why-clusters/introduction', ...course.slice(2)]);
   });
 
@@ -232,6 +241,15 @@ describe('progress on the path', () => {
       true,
     ]);
     expect(listCountedSteps(mergeProgress(finished, won(['61-replace-a-drive'])), module)).toHaveLength(4);
+  });
+
+  it('leads past optional practice, except in a package that lists it', () => {
+    const [before, extra, after] = ['14-the-wizard-does-it', '23-the-smallest-disk', '25-the-one-that-stays'];
+    const progress = { ...won([before]), position: before };
+    expect([findNextStep(progress)?.id, findNextStep(progress, extra)?.id]).toEqual([after, after]);
+    expect(findNextStep(progress, before, selectSteps([before, extra, after]))?.id).toBe(extra);
+    const counted = listCountedSteps(won([extra]), findModuleOfLevel(extra) ?? expect.fail());
+    expect(counted.map(({ id }) => id)).not.toContain(extra);
   });
 
   it('is merged on import without losing a step', () => {

@@ -9,6 +9,10 @@ export const levelsInTeachingOrder = moduleIndex.flatMap(({ labs }) =>
 /** The labs that were added to a module after its release, and without which it is complete. */
 export const optionalLabIds: readonly string[] = moduleIndex.flatMap(({ optionalLabs = [] }) => optionalLabs);
 
+/** Whether a lab only offers more practice, and is therefore off its track's main path. */
+export const isExtraLab = (levelId: string): boolean =>
+  moduleIndex.some(({ extraLabs }) => extraLabs?.includes(levelId));
+
 /** The labs of the modules that need no other, and without which the course is complete. */
 const standaloneLabIds = moduleIndex.flatMap(({ standalone, labs }) => (standalone ? labs : []));
 

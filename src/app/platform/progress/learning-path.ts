@@ -2,7 +2,7 @@ import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
 import { toChallengeId } from '#session/activities';
 import { type ModulePart, moduleRoute } from '../routes/module-route.ts';
 import type { Route } from '../routes/route.ts';
-import { mainCourseLevels, optionalLabIds } from './course-order.ts';
+import { isExtraLab, mainCourseLevels, optionalLabIds } from './course-order.ts';
 import { findFirstOpenLevel } from './next-level.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
 
@@ -40,7 +40,7 @@ export const isStepCompleted = (progress: Progress, { id, formerId = id }: PathS
 
 /** Lists the steps that a module's progress counts. Once the required steps are completed, no lab is left open. */
 export function listCountedSteps(progress: Progress, module: ModuleIndexEntry): readonly PathStep[] {
-  const steps = pathSteps.filter((step) => step.module === module);
+  const steps = pathSteps.filter((step) => step.module === module && !isExtraLab(step.id));
   const open = steps.filter((step) => !isStepCompleted(progress, step));
   return open.every(({ id }) => optionalLabIds.includes(id))
     ? steps.filter((step) => !open.includes(step))
@@ -79,7 +79,7 @@ const FIRST_LAB = 1;
 function getPosition(progress: Progress, steps: readonly PathStep[]): number {
   const stored = indexOfStep(progress.position, steps);
   if (stored >= 0) return stored;
-  const required = mainCourseLevels.filter(({ id }) => !optionalLabIds.includes(id));
+  const required = mainCourseLevels.filter(({ id }) => !optionalLabIds.includes(id) && !isExtraLab(id));
   const lab = indexOfStep(findFirstOpenLevel(required, progress), steps);
   const isAfterIntroduction = steps[lab - 1]?.kind === 'introduction';
   return isAfterIntroduction && !(steps === pathSteps && lab === FIRST_LAB) ? lab - 1 : Math.max(0, lab);
@@ -87,8 +87,8 @@ function getPosition(progress: Progress, steps: readonly PathStep[]): number {
 
 /**
  * Returns the first incomplete step from the trainee's position, or after the step `afterId`. Skipped steps come
- * last. The whole path leads through a standalone module only while the trainee is in it. Returns null if no other
- * step remains.
+ * last. The whole path leads past the extra labs, and through a standalone module only while the trainee is in
+ * it. Returns null if no other step remains.
  */
 export function findNextStep(progress: Progress, afterId?: string, steps = pathSteps): PathStep | null {
   const after = indexOfStep(afterId, steps);
@@ -98,7 +98,8 @@ export function findNextStep(progress: Progress, afterId?: string, steps = pathS
   const lab = steps === pathSteps && index === FIRST_LAB ? steps[FIRST_LAB] : undefined;
   const first = lab !== undefined && isStepCompleted(progress, lab) ? steps.slice(0, FIRST_LAB) : [];
   const remaining = [...first, ...steps.slice(start), ...steps.slice(0, start)].filter(
-    ({ module }) => steps !== pathSteps || !module.standalone || module === current,
+    ({ id, module }) =>
+      steps !== pathSteps || (!isExtraLab(id) && (!module.standalone || module === current)),
   );
   return remaining.find((step) => step.id !== afterId && !isStepCompleted(progress, step)) ?? null;
 }
