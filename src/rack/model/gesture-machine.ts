@@ -49,13 +49,15 @@ export interface GestureContext {
   readonly fixedPort: PortId | null;
   readonly lifted: { readonly cable: CableId; readonly cableKind: CableKind; readonly port: PortId } | null;
   readonly held: Movable | null;
+  /** The removable part whose empty socket was pressed. */
+  readonly socketPart: Movable | null;
   readonly pointer: Point;
   readonly over: HitTestResult;
 }
 
 const NO_HIT: HitTestResult = { kind: 'background' };
 
-const NO_GESTURE = { fixedPort: null, lifted: null, held: null, pressed: NO_HIT } as const;
+const NO_GESTURE = { fixedPort: null, lifted: null, held: null, socketPart: null, pressed: NO_HIT } as const;
 
 const samePort = (hit: HitTestResult, port: PortId | null | undefined): boolean =>
   hit.kind === 'port' && hit.port === port;
@@ -64,7 +66,7 @@ const samePort = (hit: HitTestResult, port: PortId | null | undefined): boolean 
  * The state machine for cabling, moving parts, panning and device clicks with a single pointer. To connect a cable, the
  * user drags between two ports or clicks each in turn. Starting on an occupied port picks up its plug, and
  * releasing the plug away from any port disconnects the cable. A part is dragged to its place, or an item on the cart and
- * then its place are clicked. Escape cancels the gesture.
+ * then its place are clicked. An adapter can also be dragged to the cart by its empty socket. Escape cancels the gesture.
  */
 export const gestureMachine = setup({
   types: {
@@ -82,8 +84,8 @@ export const gestureMachine = setup({
     overInvalidPlace: ({ event }) => event.type === 'UP' && event.place?.ok === false,
     overPager: ({ event }) =>
       event.type === 'UP' && event.hit.kind === 'cart' && event.hit.control === 'pager',
-    isPlugOverTray: ({ context, event }) =>
-      context.lifted !== null &&
+    isRemovableOverTray: ({ context, event }) =>
+      (context.lifted ?? context.socketPart) !== null &&
       event.type === 'UP' &&
       event.hit.kind === 'cart' &&
       event.hit.control === 'tray',
@@ -109,7 +111,8 @@ export const gestureMachine = setup({
     ),
     take: assign(({ event }) => {
       if (event.type !== 'DOWN' || event.hit.kind !== 'port') return {};
-      if (event.plugged === null) return { fixedPort: event.hit.port, lifted: null };
+      if (event.plugged === null)
+        return { fixedPort: event.hit.port, lifted: null, socketPart: event.movable ?? null };
       const { cable, cableKind, otherPort } = event.plugged;
       return { fixedPort: otherPort, lifted: { cable, cableKind, port: event.hit.port } };
     }),
@@ -121,12 +124,10 @@ export const gestureMachine = setup({
         ok ? { type: 'intent', intent: { type: 'move', held, to: place } } : { type: 'refused', note },
       );
     }),
-    removeCable: enqueueActions(({ context: { lifted }, enqueue }) => {
-      if (lifted === null) return;
-      enqueue.emit({
-        type: 'intent',
-        intent: { type: 'move', held: { part: `${lifted.port}/cable` }, to: { kind: 'cart' } },
-      });
+    remove: enqueueActions(({ context: { lifted, socketPart }, enqueue }) => {
+      const held = lifted === null ? socketPart : { part: `${lifted.port}/cable` };
+      if (held !== null)
+        enqueue.emit({ type: 'intent', intent: { type: 'move', held, to: { kind: 'cart' } } });
     }),
     resetGesture: assign(NO_GESTURE),
     setShelf: assign(({ event }) => (event.type === 'SHELF' ? { shelf: event.cable } : {})),
@@ -231,7 +232,7 @@ export const gestureMachine = setup({
           { guard: 'isAtOriginalPort', target: 'idle' },
           { guard: 'isRejected', target: 'idle', actions: ['reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
-          { guard: 'isPlugOverTray', target: 'idle', actions: 'removeCable' },
+          { guard: 'isRemovableOverTray', target: 'idle', actions: 'remove' },
           { target: 'idle', actions: 'dropPlug' },
         ],
         CANCEL: 'idle',
@@ -251,7 +252,7 @@ export const gestureMachine = setup({
           { guard: 'isAtOriginalPort', target: 'idle' },
           { guard: 'isRejected', target: 'carrying', actions: ['follow', 'reportRejection', 'tryAnyway'] },
           { guard: 'overPort', target: 'idle', actions: 'plugIn' },
-          { guard: 'isPlugOverTray', target: 'idle', actions: 'removeCable' },
+          { guard: 'isRemovableOverTray', target: 'idle', actions: 'remove' },
           { target: 'idle', actions: 'dropPlug' },
         ],
         CANCEL: 'idle',

@@ -175,8 +175,10 @@ export class RoomController {
   }
 
   #findMovable(hit: HitTestResult): Movable | undefined {
+    // An adapter or a power supply has the same name as its port.
+    const part = hit.kind === 'part' ? hit.part : hit.kind === 'port' ? hit.port : undefined;
     const movable =
-      hit.kind === 'part' ? { part: hit.part } : hit.kind === 'cartItem' ? { cartItem: hit.item } : undefined;
+      hit.kind === 'cartItem' ? { cartItem: hit.item } : part === undefined ? undefined : { part };
     return movable !== undefined && this.#canMove(movable) ? movable : undefined;
   }
 

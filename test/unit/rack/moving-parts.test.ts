@@ -51,6 +51,21 @@ describe('the gesture for parts', () => {
     ]);
   });
 
+  it('removes an adapter that is dragged to the cart by its empty socket', () => {
+    const { gesture, outputs } = startGesture();
+    const socket: HitTestResult = { kind: 'port', port: 'NODE1/nic1', device: 'dev:NODE1' };
+    const overTray = { hit: { kind: 'cart', control: 'tray' }, at: { x: 50, y: 0 } } as const;
+    for (const movable of [undefined, { part: socket.port }]) {
+      gesture.send({ type: 'DOWN', hit: socket, at: { x: 0, y: 0 }, plugged: null, movable });
+      gesture.send({ type: 'MOVE', ...overTray });
+      expect(gesture.getHeldPart()).toBeNull();
+      gesture.send({ type: 'UP', ...overTray, refusal: null });
+    }
+    expect(outputs).toEqual([
+      { type: 'intent', intent: { type: 'move', held: { part: socket.port }, to: { kind: 'cart' } } },
+    ]);
+  });
+
   it('keeps a clicked spare in hand while the user pans or picks an invalid place', () => {
     const { gesture, outputs, act } = startGesture();
     act(item, 0, { movable: spare });

@@ -39,7 +39,6 @@ export function ScreenButtons(props: {
       ))}
       {rows(world, 'node').length > 0 && hasWorkstation(world) && (
         <ToggleButton
-          className="screen-button"
           size="small"
           isSelected={shown === WORKSTATION_SCREEN}
           onPress={() => onOpen(WORKSTATION_SCREEN)}
