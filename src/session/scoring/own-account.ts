@@ -41,7 +41,8 @@ function getBudget(planned: readonly OwnOutage[], { outageSteps }: Plan) {
 
 /**
  * Matches the longest outages with the planned ones, preferring those that affect no more users than planned.
- * Any other outage must fit in the system time that they left.
+ * Any other outage must fit in the system time that they left. If a needless outage has taken the place of a
+ * step that the task requires, it is charged instead of that step.
  */
 function chargeAgainstPlan(
   outages: readonly OwnOutage[],
@@ -50,15 +51,19 @@ function chargeAgainstPlan(
 ): readonly AvoidableOutage[] {
   const { systemUserMs, personUserMs } = getBudget(planned, plan);
   const isWider = ({ users }: OwnOutage) => Number(planned.every((one) => one.users < users));
+  const isRequired = ({ command }: OwnOutage) => planned.some((one) => one.command === command);
+  const sorted = outages.toSorted((a, b) => isWider(a) - isWider(b) || b.userMs - a.userMs);
+  const needless = sorted.slice(0, planned.length).filter((one) => !isRequired(one));
   let spent = 0;
-  return outages
-    .toSorted((a, b) => isWider(a) - isWider(b) || b.userMs - a.userMs)
-    .flatMap(({ seq, userMs }, index) => {
-      const isPlanned = index < planned.length;
-      const left = Math.max(0, systemUserMs + (isPlanned ? personUserMs : 0) - spent);
-      spent += userMs;
-      return userMs <= left ? [] : [{ seq, userMs: userMs - left, isOverrun: isPlanned }];
-    });
+  return sorted.flatMap((outage, index) => {
+    const { userMs } = outage;
+    const isPlanned = index < planned.length;
+    const left = Math.max(0, systemUserMs + (isPlanned ? personUserMs : 0) - spent);
+    spent += userMs;
+    if (userMs <= left) return [];
+    const { seq } = (!isPlanned && isRequired(outage) && needless.shift()) || outage;
+    return { seq, userMs: userMs - left, isOverrun: isPlanned };
+  });
 }
 
 /** Whether an outage could be a planned one. An outage that repairs a root cause is planned only while that cause is open. */

@@ -5,7 +5,7 @@ import { type Command, type Constraint, listUnsafeActs } from '#domain';
 import { isWrappingUp, listUndoneObjectiveIds } from '#domain/selectors';
 import { type Actor, minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { closeOpenIncident, createSession, getOutcome, runScript, type Session } from '#session';
+import { closeOpenIncident, createSession, followHelp, getOutcome, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { startVariant } from '../../support/level-variants.ts';
 
@@ -50,6 +50,15 @@ function play(commands: readonly Command[], level = defaultLevel, actor: Actor =
 
 const listRules = (session: Session) => listUnsafeActs(session.frame().world).map(({ rule }) => rule);
 const move = (to: string) => ({ type: 'moveGroup', group: 'EVS1', to }) as const;
+
+it('charges a failed move, and not the planned outage that follows it (E-77)', () => {
+  const session = createSession({ level: getBuiltInLevel('24-one-node-at-a-time'), seed: 1 });
+  followHelp(session, { isEnough: (run) => run.frame().world.goal.objectives[0]?.metAt !== null });
+  session.submit(move('NODE2'));
+  const seq = session.log().at(-1)?.seq;
+  session.advanceTo(ms(session.frame().world.now + minutes(6)));
+  expect(followHelp(session).session.report().assessment?.downtime?.avoidable).toMatchObject([{ seq }]);
+});
 
 describe('a level without causes', () => {
   it('opens a wrap-up if users are down, and ends as soon as they are served again', () => {
