@@ -33,6 +33,10 @@ describe('milestones', () => {
     expect(more).toEqual([]);
   });
 
+  test('name the device whose failure nobody noticed', () => {
+    expect(collectMilestones('02-two-of-everything')).toEqual([{ kind: 'unnoticed', hit: 'PDU-A' }]);
+  });
+
   test('exclude a restart on the same node', () => {
     const session = startVariant('30-slow-to-come-back', 'service-hangs');
     const found: (Milestone | null)[] = [];

@@ -43,7 +43,7 @@ describe('the automatic pace', () => {
     expect(statusOf(run)).toEqual(['paused', 'idle']);
     run.session.submit({ type: 'restartComputer', node: node.name });
     expect(statusOf(run)).toEqual([60, 'automatic']);
-    expect(label(run)).toBe(`Skip until ${node.name} rejoins`);
+    expect(label(run)).toBe(`Skip while ${node.name} tries to join`);
     settle(run);
     expect(statusOf(run)).toEqual(['paused', 'idle']);
     expect(nodeState(run.world(), node.id)).toBe('Up');
@@ -198,7 +198,7 @@ describe('what a skip has already reported (T6)', () => {
     const run = blockNode(createTemplateSession('active-passive'));
     run.session.advanceTo(minutes(20));
     run.session.submit({ type: 'healFault', ...firewall }, 'instructor');
-    expect([run.pacer.pace(), label(run)]).toEqual([1, 'Skip until NODE2 rejoins']);
+    expect([run.pacer.pace(), label(run)]).toEqual([1, 'Skip while NODE2 tries to join']);
   });
 
   it('takes one press until two failovers have ended', () => {

@@ -15,9 +15,7 @@ export function MilestoneCard({ session }: { readonly session: Session }) {
   const text =
     moment.kind === 'medal'
       ? { title: t(`medal.${moment.medal}`), body: t('room:moment.medal') }
-      : moment.kind === 'held'
-        ? { title: t('room:moment.held'), body: t('room:moment.heldBody', moment) }
-        : { title: t(`room:moment.${moment.kind}`), body: t(`room:moment.${moment.kind}Body`, moment) };
+      : { title: t(`room:moment.${moment.kind}`), body: t(`room:moment.${moment.kind}Body`, moment) };
   return (
     <Message
       key={moment.kind}
@@ -77,6 +75,9 @@ function Picture({ milestone }: { readonly milestone: Milestone }) {
           <path d="M40 14h18v20H40z M44 19h10 M44 24h10" />
           <path d="M27 24h9 M32 19l5 5-5 5" />
         </>
+      )}
+      {milestone.kind === 'unnoticed' && (
+        <path d="M32 4l18 6v14c0 10-8 17-18 20-10-3-18-10-18-20V10z M24 24l6 6 11-12" />
       )}
       {milestone.kind === 'medal' && (
         <path d="M24 4l8 14 8-14 M32 44a13 13 0 1 0 0-26 13 13 0 0 0 0 26z M32 24v14 M25 31h14" />

@@ -1,19 +1,25 @@
 import type { DomainEvent, Medal, World } from '#domain';
 import { eventsSinceRunStart, findEvsByName, getFaultTargetAndNewOwner } from '#domain/selectors';
 
-/** An achievement that is shown on a card: the users' first access, an automatic failover or a medal. */
+/** An achievement that is shown on a card: the users' first access, a survived failure or a medal. */
 export type Milestone =
   | { readonly kind: 'firstMail' | 'firstFiles'; readonly users: number; readonly evs: string }
   /** The cluster failed over from node `hit` to node `taker` without intervention. */
   | { readonly kind: 'held'; readonly hit: string; readonly taker: string }
+  /** Redundancy absorbed the failure of `hit`. */
+  | { readonly kind: 'unnoticed'; readonly hit: string }
   | { readonly kind: 'medal'; readonly medal: Medal };
 
 /** Returns the first milestone in the new events, or null. Medals come from the score report instead. */
 export function findMilestone(world: World, newEvents: readonly DomainEvent[]): Milestone | null {
   for (const event of newEvents) {
     if (event.type === 'objective.met') {
-      const failover = findAutomaticFailover(world, event.data.objective);
-      if (failover !== null) return failover;
+      const predicate = world.goal.objectives.find(({ id }) => id === event.data.objective)?.predicate;
+      const survival =
+        predicate?.kind === 'faultSurvived'
+          ? (findAutomaticFailover(world, predicate.fault) ?? findUnnoticedFailure(world, predicate.fault))
+          : null;
+      if (survival !== null) return survival;
     }
     if (event.type === 'users.connected' && isFirstConnection(world, event))
       return {
@@ -27,12 +33,21 @@ export function findMilestone(world: World, newEvents: readonly DomainEvent[]): 
 const isFirstConnection = (world: World, { id }: DomainEvent): boolean =>
   eventsSinceRunStart(world.events).find(({ type }) => type === 'users.connected')?.id === id;
 
-/** Returns the failover that met a `faultSurvived` objective, or null if the trainee intervened. */
-function findAutomaticFailover(world: World, objective: string): Milestone | null {
-  const predicate = world.goal.objectives.find(({ id }) => id === objective)?.predicate;
-  if (predicate?.kind !== 'faultSurvived') return null;
-  const { taker } = getFaultTargetAndNewOwner(world, predicate.fault);
-  const struckAt = world.entities.fault[`fault:${predicate.fault}`]?.strikesAt ?? world.now;
+/** Names a device that failed without an outage. In a case, finding the device is the trainee's task. */
+function findUnnoticedFailure({ entities, events, goal }: World, fault: string): Milestone | null {
+  const { hit = null, strikesAt = null, target } = entities.fault[`fault:${fault}`] ?? {};
+  if (goal.incident !== undefined || target?.kind !== 'device' || hit === null || strikesAt === null)
+    return null;
+  const hadOutage = events.some(
+    ({ type, at }) => (type === 'users.lost' || type === 'users.restored') && at >= strikesAt,
+  );
+  return hadOutage ? null : { kind: 'unnoticed', hit };
+}
+
+/** Returns the failover that followed a fault, or null if the trainee intervened. */
+function findAutomaticFailover(world: World, fault: string): Milestone | null {
+  const { taker } = getFaultTargetAndNewOwner(world, fault);
+  const struckAt = world.entities.fault[`fault:${fault}`]?.strikesAt ?? world.now;
   const restored = world.events.find(({ type, at }) => type === 'users.restored' && at > struckAt);
   if (taker === null || restored === undefined) return null;
   // A fault can hit a port or a process, and a group can restart on the same node without a failover.
