@@ -49,6 +49,12 @@ async function editInIisManager(driver: UiDriver): Promise<void> {
   await addHostHeader(driver, iis);
   await sites.getByText(`EVS1, ${OWA_NAME}`).waitFor();
   await expectCleanScreen(driver, 'IIS Manager');
+  await driver.openRow(sites, 'Default Web Site (Stopped)');
+  await driver.press(button(iis, 'Server Certificate...'));
+  await driver.press(button(iis, 'Yes'));
+  await iis.getByText('NODE1: certificate installed').waitFor();
+  await expectCleanScreen(driver, 'Directory Security');
+  await driver.press(button(iis, 'OK'));
 }
 
 async function editInSystemManager(driver: UiDriver): Promise<void> {
@@ -162,6 +168,7 @@ it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-
   const { log } = await exportRun(page);
   expect(log.slice(session.log().length).map(({ command }) => command)).toMatchObject([
     { type: 'setIisHostHeaders', hostHeaders: [OWA_NAME] },
+    { type: 'installCertificate', node: 'NODE1' },
     { type: 'setProtocolProperties', hostHeaders: [OWA_NAME], formsAuthentication: true },
     { type: 'setProtocolProperties', server: 'WEB1', formsAuthentication: true },
     { type: 'plugNlbHosts', into: 'vlan' },

@@ -53,7 +53,6 @@ const tools = {
       'deleteStorageGroup',
       'deleteStore',
       'dismountStore',
-      'installCertificate',
       'mountStore',
       'moveMailboxes',
       'recoverMailboxData',
@@ -62,6 +61,7 @@ const tools = {
       'setStoreProperties',
     ],
   },
+  'iis-manager': { en: 'IIS Manager', de: 'IIS-Manager', commands: ['installCertificate'] },
   'command-prompt': {
     en: 'command prompt',
     de: 'Eingabeaufforderung',

@@ -86,8 +86,6 @@ export function ProtocolSheet({
         <SslSettingsPage
           evs={evs}
           world={world}
-          node={node}
-          commands={commands}
           requiresSsl={fields.requireSsl}
           onChange={(requireSsl) => change({ requireSsl })}
         >

@@ -1,32 +1,21 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, ExchangeVirtualServer, World } from '#domain';
+import type { ExchangeVirtualServer, World } from '#domain';
 import { listGroupPossibleOwners, nodesWithoutCertificate, rows } from '#domain/selectors';
-import { Button, CheckBox, GroupBox } from '#ui';
-import { ConfirmationBox } from '../shared/confirmation-box.tsx';
-import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { CheckBox, GroupBox } from '#ui';
 
 export interface SslSettingsPageProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;
-  readonly node: string;
-  readonly commands: CommandRunner;
   readonly requiresSsl: boolean;
   readonly onChange: (requiresSsl: boolean) => void;
   readonly children: ReactNode;
 }
 
-/**
- * The HTTP virtual server's Access tab, which sets whether SSL is required, shows which nodes have a
- * certificate and can install one on this node (E-75).
- */
+/** The HTTP virtual server's Access tab, which can require SSL and shows which nodes have a certificate (E-75). */
 export function SslSettingsPage(props: SslSettingsPageProps): ReactNode {
-  const { evs, world, node, commands, requiresSsl, onChange, children } = props;
+  const { evs, world, requiresSsl, onChange, children } = props;
   const { t } = useTranslation('consoles-esm');
-  const [isConfirming, setConfirming] = useState(false);
-  const command: Command = { type: 'installCertificate', node };
-  const reason = getRejectionMessage(commands.query(command));
   return (
     <div className="k-stack">
       <GroupBox label={t('protocolSheet.secure')}>
@@ -43,25 +32,10 @@ export function SslSettingsPage(props: SslSettingsPageProps): ReactNode {
               </li>
             ))}
           </ul>
-          <div className="k-row">
-            <Button isDisabled={reason !== ''} reason={reason} onPress={() => setConfirming(true)}>
-              {t('protocolSheet.install', { node })}
-            </Button>
-          </div>
           <p className="k-note">{t('protocolSheet.perNode')}</p>
         </div>
       </GroupBox>
       {children}
-      {isConfirming ? (
-        <ConfirmationBox
-          kind="question"
-          title={t('title')}
-          onConfirm={() => commands.submit(command)}
-          onClose={() => setConfirming(false)}
-        >
-          {t('protocolSheet.ask', { node, domain: world.directory.domain })}
-        </ConfirmationBox>
-      ) : null}
     </div>
   );
 }

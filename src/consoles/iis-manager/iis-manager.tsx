@@ -1,12 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command } from '#domain';
+import type { Command, World } from '#domain';
 import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { HostHeadersButton } from '../shared/host-headers-button.tsx';
 import { PropertyGroup } from '../shared/property-list.tsx';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
+import { DirectorySecurityPage } from './directory-security-page.tsx';
 import { FrontEndSite, useSiteListProps } from './front-end-site.tsx';
 import { hasFrontEndSite, listWebSites, type WebSite } from './web-sites.ts';
 import '../shared/windows-consoles.css';
@@ -24,7 +25,9 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
   const commands = useCommands(session, node);
   const [openId, setOpenId] = useState<string | null>(null);
   const listProps = useSiteListProps(node, commands, () => commands.submit({ type: 'restartIis', node }));
-  const sites = listWebSites(world, node);
+  // The default site is stopped on a cluster node, but a certificate can be installed there at any time.
+  const defaultSite: WebSite = { id: t('iis.stoppedSite'), icon: 'server', address: null, hostHeaders: [] };
+  const sites = [defaultSite, ...listWebSites(world, node)];
   const openSite = sites.find(({ id }) => id === openId);
   // Close the sheet if its site stops or moves, so that it does not reopen when the site returns.
   if (openId !== null && openSite === undefined) setOpenId(null);
@@ -32,17 +35,20 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
     <TreeListConsole
       {...listProps}
       onPlace={() => setOpenId(null)}
-      emptyText={t('iis.none', { node })}
       rows={sites}
       columns={[
-        { id: 'site', label: t('iis.description'), text: ({ id }) => id, width: 110 },
+        { id: 'site', label: t('iis.description'), text: ({ id }) => id, width: 180 },
         {
           id: 'address',
           label: t('protocolSheet.address'),
           text: ({ address }) => address ?? t('binding.all'),
           width: 120,
         },
-        { id: 'headers', label: t('hostHeaders.list'), text: formatHostHeaders },
+        {
+          id: 'headers',
+          label: t('hostHeaders.list'),
+          text: (site) => (site === defaultSite ? '' : formatHostHeaders(site)),
+        },
       ]}
       onOpen={setOpenId}
       properties={(id) => ({
@@ -55,7 +61,14 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
       })}
     >
       {openSite === undefined ? null : (
-        <WebSiteSheet site={openSite} node={node} commands={commands} onClose={() => setOpenId(null)} />
+        <WebSiteSheet
+          site={openSite}
+          isDefault={openSite === defaultSite}
+          world={world}
+          node={node}
+          commands={commands}
+          onClose={() => setOpenId(null)}
+        />
       )}
     </TreeListConsole>
   );
@@ -63,10 +76,12 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
 
 interface WebSiteSheetProps extends ConsoleDialogProps {
   readonly site: WebSite;
+  readonly isDefault: boolean;
+  readonly world: World;
   readonly node: string;
 }
 
-function WebSiteSheet({ site, node, commands, onClose }: WebSiteSheetProps): ReactNode {
+function WebSiteSheet({ site, isDefault, world, node, commands, onClose }: WebSiteSheetProps): ReactNode {
   const { t } = useTranslation(['consoles-esm', 'consoles-windows']);
   const [edited, setEdited] = useState<readonly string[] | null>(null);
   const hostHeaders = edited ?? site.hostHeaders;
@@ -95,13 +110,18 @@ function WebSiteSheet({ site, node, commands, onClose }: WebSiteSheetProps): Rea
       />
     </div>
   );
+  const security = {
+    id: 'security',
+    label: t('iis.security'),
+    content: <DirectorySecurityPage world={world} node={node} commands={commands} />,
+  };
   return (
     <CommandSheet
-      title={t('consoles-windows:properties.of', { name: site.id })}
+      title={t('consoles-windows:properties.of', { name: isDefault ? t('iis.defaultSite') : site.id })}
       hasApply
       validation="onSubmit"
       icon={site.icon}
-      tabs={[{ id: 'site', label: t('iis.site'), content }]}
+      tabs={isDefault ? [security] : [{ id: 'site', label: t('iis.site'), content }, security]}
       changes={hostHeaders.join() === site.hostHeaders.join() ? [] : [buildCommand(hostHeaders)]}
       commands={commands}
       onClose={onClose}

@@ -35,6 +35,8 @@ export function installedConsoles(
 ): readonly ConsoleId[] {
   const { isServerCore, shell } = getGenerationRules(world);
   if (isServerCore) return [shell];
-  const ids = new Set([...allowed, ...listRepairConsoles(world.events)]);
+  // Exchange's certificates are installed in IIS Manager.
+  const iis = allowed.includes('exchange-system-manager') ? ['iis-manager' as const] : [];
+  const ids = new Set([...allowed, ...iis, ...listRepairConsoles(world.events)]);
   return [...ids].filter((id) => installConditions[id]?.(world, node) !== false);
 }

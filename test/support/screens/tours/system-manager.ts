@@ -114,8 +114,6 @@ const dialogs = desktopTour('System Manager dialogs', fullEvsSession, 'NODE1', a
   await driver.openContextMenu(treeRow('Exchange Virtual Server'));
   await driver.pick('Properties');
   await driver.tab('Access');
-  await driver.press('Certificate for NODE1...');
-  await driver.press('Yes');
   await page.getByText('Require secure channel').click();
   await page.getByText(/At least one possible owner .* has no certificate/).waitFor();
   await check('http properties, access');
