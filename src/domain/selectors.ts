@@ -64,6 +64,7 @@ export { serversOnLoop } from './hardware/fibre-channel-loops.ts';
 export { listCurrentArrays } from './hardware/mirrors.ts';
 export { getScsiPortStatus, listFreeRackPositions, type ScsiPortStatus } from './hardware/parts.ts';
 export { getBatteryChargeMs, getRuntimePercentAtLoad, getUpsRuntimeMs } from './hardware/power/batteries.ts';
+export { mapDevices, withFullLoad } from './hardware/power/planned-load.ts';
 export { getNominalWatts, getOutputWatts, listSourcesWithoutHeadroom } from './hardware/power/watts.ts';
 export { findSiteOfRack, listSiteDevices } from './hardware/sites.ts';
 export {

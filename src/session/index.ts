@@ -15,6 +15,7 @@ export {
 } from './answer-hints.ts';
 export { type BillLine, getBill } from './challenge/bill.ts';
 export { buildDesign, DESIGN_SEED } from './challenge/build-design.ts';
+export { checkBays } from './challenge/check-sheet.ts';
 export { isConsoleChange } from './challenge/console-changes.ts';
 export { getChallengeRules, listDesignParts } from './challenge/design-parts.ts';
 export type { DesignProblem } from './challenge/design-problem.ts';

@@ -177,6 +177,10 @@ describe('a design challenge', () => {
     await page.goto(`${inject('baseUrl')}#/play/${LEVEL_ID}?seed=2`);
     await pressFromTop(page, 'Start from that design');
     await page.getByRole('option', { name: 'NODE2' }).first().waitFor({ state: 'attached' });
+    await page.goto(`${inject('baseUrl')}#/play/56-design-virtual-servers`);
+    await page.getByText('You can adapt your design from “Design for a law firm”').waitFor();
+    await pressFromTop(page, 'Start from that design');
+    await page.getByRole('option', { name: 'NODE2' }).first().waitFor({ state: 'attached' });
     expect(pageProblems(page).filter((problem) => !/scene|ERR_FAILED/.test(problem))).toEqual([]);
     await page.context().close();
   });

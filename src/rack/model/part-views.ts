@@ -9,6 +9,7 @@ import {
   isPowerSource,
   listDeviceParts,
   listRaidDisks,
+  withFullLoad,
 } from '#domain/selectors';
 import type { BayGroup, LedState, PartLedState, PartView, PowerDisplay } from './view-model.ts';
 
@@ -42,11 +43,15 @@ export function listBayGroups(world: World, { id, bays = [] }: Device): readonly
   return spares.length === 0 ? sets : [...sets, { bays: spares, level: null, letter: '' }];
 }
 
-/** Returns the readings of a feed, PDU or UPS, or null for any other device. */
+/**
+ * Returns the readings of a feed, PDU or UPS, or null for any other device. The servers in a design are off, so
+ * it shows their planned load, and leaves the runtime after a failure to the device panel.
+ */
 export function getPowerDisplay(world: World, device: Device): PowerDisplay | null {
   if (!isPowerSource(device)) return null;
-  const watts = Math.round(getOutputWatts(world, device.id));
-  const runtimeMs = getUpsRuntimeMs(world, device);
+  const isDesign = world.goal.challenge !== undefined;
+  const watts = Math.round(getOutputWatts(isDesign ? withFullLoad(world) : world, device.id));
+  const runtimeMs = isDesign ? null : getUpsRuntimeMs(world, device);
   return {
     watts,
     loadPercent: device.ratingWatts === undefined ? null : Math.round((100 * watts) / device.ratingWatts),

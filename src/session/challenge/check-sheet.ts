@@ -1,4 +1,4 @@
-import { type Design, designLimits, type WorldSetup } from '#domain';
+import { type Design, type DesignSheet, designLimits, type WorldSetup } from '#domain';
 import { serverLoadParameters } from '#domain/selectors';
 import { MAX_BAYS } from '#levels';
 import { type DesignParts, getChallengeRules, isSiteLink, listExchangeNodes } from './design-parts.ts';
@@ -59,7 +59,7 @@ function checkCapacity(setup: WorldSetup, { sheet }: Design, nodes: number): rea
 }
 
 /** The default layout always fits, because it mirrors the database disks of a large design instead. */
-const checkBays = ({ sheet }: Design): readonly DesignProblem[] =>
+export const checkBays = (sheet: DesignSheet): readonly DesignProblem[] =>
   problemIf(countExtraDrives(sheet) > 0 && countDrives(sheet) > MAX_BAYS, 'design.tooManyDrives', {
     needed: countDrives(sheet),
     limit: MAX_BAYS,
@@ -74,5 +74,5 @@ export const checkSheet = (
   ...checkParts(setup, design, parts),
   ...checkNames(design, parts),
   ...checkCapacity(setup, design, parts.nodes.length),
-  ...checkBays(design),
+  ...checkBays(design.sheet),
 ];

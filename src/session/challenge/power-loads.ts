@@ -5,7 +5,9 @@ import {
   hasInputPower,
   isPowerSource,
   listLiveFeedsForDevice,
+  mapDevices,
   rows,
+  withFullLoad,
 } from '#domain/selectors';
 
 /** The load on a rated PDU or UPS when every device in a design is on. */
@@ -20,22 +22,6 @@ export interface PowerLoad {
   /** Whether the UPS draws its power through another UPS, whose battery it cannot use (HW-40). */
   readonly isChained: boolean;
 }
-
-function mapDevices(world: World, change: (device: Device) => Device): World {
-  const device = Object.fromEntries(rows(world, 'device').map((one) => [one.id, change(one)]));
-  // The wiring graph is cached by cable table, so a copy keeps the graph of the real world in the cache.
-  return { ...world, entities: { ...world.entities, device, cable: { ...world.entities.cable } } };
-}
-
-/** Returns the world with every device switched on, every breaker closed and every battery full. */
-const withFullLoad = (world: World): World =>
-  mapDevices(world, ({ tripped: _, battery, ...device }) => ({
-    ...device,
-    switchedOn: true,
-    ...(battery && {
-      battery: { ...battery, state: 'online', chargeMs: battery.capacityMs, since: world.now },
-    }),
-  }));
 
 /** Lists the load on each rated PDU and UPS. The devices in the workbench are usually off, which has no effect. */
 export function listPowerLoads(workbench: World): readonly PowerLoad[] {

@@ -2,14 +2,16 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } from '#domain';
 import { formatNumber, translate } from '#i18n';
-import { evsName, getRaidLevel, listDesignParts, storagePrices } from '#session';
+import { checkBays, evsName, getRaidLevel, listDesignParts, storagePrices } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { CheckboxField, FieldGroup } from '../../shell/controls/choice.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { formatDollars } from '../../shell/design-scores-text.ts';
+import { GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { ChallengeRequirements, MedalLimitTable } from '../results/challenge-brief.tsx';
+import { ProblemList } from '../results/problem-list.tsx';
 import { listChangedValues } from './console-change-text.ts';
 import { keepFocusInSection } from './keep-focus-in-section.ts';
 import { listDevicesByRole } from './purchases.ts';
@@ -21,9 +23,19 @@ interface SectionProps {
   readonly onChange: (fields: Partial<DesignSheet>) => void;
 }
 
+interface StorageProps extends SectionProps {
+  readonly arrays: readonly string[];
+}
+
 const THRESHOLDS = [0, 1, 2, 3, 5, 10];
 const toOptions = <Id extends string | number>(ids: readonly Id[]) =>
   ids.map((id) => ({ id, label: String(id) }));
+
+const Note = ({ text }: { readonly text: string }) => (
+  <p className="challenge-note">
+    <GlossaryText text={text} />
+  </p>
+);
 
 /** The choices in a design that are not hardware. */
 export function SheetTab({ bench }: { readonly bench: Workbench }) {
@@ -169,8 +181,10 @@ function Owners(props: {
   );
 }
 
-function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: readonly string[] }) {
+function Storage({ sheet, onChange, arrays }: StorageProps) {
   const { t } = useTranslation('challenge');
+  const problems = checkBays(sheet);
+  const hasArrayChoice = arrays.length > 1 || sheet.array !== null || sheet.mirror !== null;
   const prices = {
     drive: formatDollars(storagePrices.drive),
     license: formatDollars(storagePrices.raid6License),
@@ -188,25 +202,8 @@ function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: 
         }))}
         onChange={(quorum) => onChange({ quorum })}
       />
-      <p className="challenge-note">{t(`sheet.quorumNote.${sheet.quorum}`)}</p>
-      <SelectField
-        className="challenge-field"
-        label={t('sheet.array')}
-        value={sheet.array ?? ''}
-        options={[{ id: '', label: t('sheet.firstArray') }, ...toOptions(arrays)]}
-        onChange={(array) => onChange({ array: array || null })}
-      />
-      <SelectField
-        className="challenge-field"
-        label={t('sheet.mirror')}
-        value={sheet.mirror ?? ''}
-        options={[
-          { id: '', label: t('sheet.noMirror') },
-          ...toOptions(arrays.length > 1 || sheet.mirror !== null ? arrays : []),
-        ]}
-        onChange={(mirror) => onChange({ mirror: mirror || null })}
-      />
-      <p className="challenge-note">{t('sheet.mirrorNote')}</p>
+      <Note text={t(`sheet.quorumNote.${sheet.quorum}`)} />
+      {hasArrayChoice && <Arrays sheet={sheet} onChange={onChange} arrays={arrays} />}
       <SelectField
         className="challenge-field"
         label={t('sheet.raid')}
@@ -220,8 +217,32 @@ function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: 
       >
         {t('sheet.hotSpare', prices)}
       </CheckboxField>
-      <p className="challenge-note">{t('sheet.raidNote', prices)}</p>
+      <Note text={t('sheet.raidNote', prices)} />
+      {problems.length > 0 && <ProblemList problems={problems} />}
     </section>
+  );
+}
+
+function Arrays({ sheet, onChange, arrays }: StorageProps) {
+  const { t } = useTranslation('challenge');
+  return (
+    <>
+      <SelectField
+        className="challenge-field"
+        label={t('sheet.array')}
+        value={sheet.array ?? ''}
+        options={[{ id: '', label: t('sheet.firstArray') }, ...toOptions(arrays)]}
+        onChange={(array) => onChange({ array: array || null })}
+      />
+      <SelectField
+        className="challenge-field"
+        label={t('sheet.mirror')}
+        value={sheet.mirror ?? ''}
+        options={[{ id: '', label: t('sheet.noMirror') }, ...toOptions(arrays)]}
+        onChange={(mirror) => onChange({ mirror: mirror || null })}
+      />
+      <p className="challenge-note">{t('sheet.mirrorNote')}</p>
+    </>
   );
 }
 
@@ -245,6 +266,7 @@ function FailoverPolicy({ sheet, onChange }: SectionProps) {
       >
         {t('sheet.failback')}
       </CheckboxField>
+      <Note text={t('sheet.policyNote')} />
       {sheet.consoleChanges.some(({ type }) => type === 'setGroupProperties') && (
         <p className="challenge-note">{t('sheet.overridden')}</p>
       )}

@@ -25,7 +25,12 @@ export function SubmitDialog(props: {
   const { rules, session } = props.bench;
   const { storage } = useServices();
   const tested = attempts.all.filter(({ scores }) => scores !== undefined).toReversed();
-  const [number, setNumber] = useState(attempts.shown?.number);
+  const passed = tested.flatMap(({ number, scores }) =>
+    scores === undefined || awardDesignMedal(rules, scores) === 'none' ? [] : number,
+  );
+  // The design on screen is proposed, unless it would fail the challenge and another one would not.
+  const shown = attempts.shown?.number;
+  const [number, setNumber] = useState(passed.find((one) => one === shown) ?? passed[0] ?? shown);
   const chosen = tested.find((attempt) => attempt.number === number) ?? tested[0];
   const submit = () => {
     if (chosen === undefined) return;
