@@ -7,6 +7,7 @@ import {
   isObjectiveUnlocked,
   isUndone,
   listVisibleMissingParts,
+  listWork,
   type MissingPart,
   type StepCondition,
 } from '#domain/selectors';
@@ -145,7 +146,10 @@ function objectiveViews(
 ): readonly ObjectiveView[] {
   const { objectives } = world.goal;
   const met = new Map(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [[id, metAt]])));
+  // A group that is being moved is offline for a moment, which is no reason for a warning.
+  const isMoving = listWork(world).some(({ kind }) => kind === 'online' || kind === 'offline');
   return objectives.map((objective) => {
+    const needsWork = isUndone(objective) && !isMoving;
     const { id, metAt, after, predicate } = objective;
     const { hints = 0, steps = [], isSolo = false } = objectivesById.get(id) ?? {};
     const isOpen = metAt === null && isObjectiveUnlocked(world, objective);
@@ -156,12 +160,12 @@ function objectiveViews(
       id,
       state: metAt !== null ? 'met' : isOpen ? 'open' : 'later',
       metAtMs: metAt,
-      isUndone: isUndone(objective),
+      isUndone: needsWork,
       hintsShown: Math.min(revealed.get(getHintKey(world, id)) ?? 0, hints),
       hints,
       need: predicate,
       progress: getConditionProgress(world, predicate, before),
-      missing: isOpen || isUndone(objective) ? listVisibleMissingParts(world, objective) : [],
+      missing: isOpen || needsWork ? listVisibleMissingParts(world, objective) : [],
       isMissingRevealed: revealed.has(getMissingKey(getHintKey(world, id))),
       steps: steps.map((step) => {
         const progress = getConditionProgress(world, step.need, before);

@@ -1,4 +1,4 @@
-import { type Command, listFixableWeaknesses, listWeaknesses, type World } from '#domain';
+import { type Command, type IncidentCause, listFixableWeaknesses, listWeaknesses, type World } from '#domain';
 import { listUnfixedCauses } from '#domain/selectors';
 import { ms } from '#kernel';
 import { listOwnActions } from '../counterfactual/suspect-actions.ts';
@@ -33,8 +33,12 @@ function listFixedCauses(session: Session): readonly Fix[] {
   const { world } = session.frame();
   const steps = canPlanHelp(session) ? matchSteps(session) : [];
   const open = listUnfixedCauses(world);
+  const times = listOwnActions(session).map(({ at }) => at);
+  // A service that Windows has restarted is not the trainee's repair.
+  const wasHandled = ({ occurredAt, fixedAt }: IncidentCause) =>
+    occurredAt !== null && times.some((at) => occurredAt <= at && at <= (fixedAt ?? at));
   return (world.goal.incident?.causes ?? [])
-    .filter((cause) => cause.fixed.length > 0 && cause.occurredAt !== null && !open.includes(cause))
+    .filter((cause) => cause.fixed.length > 0 && wasHandled(cause) && !open.includes(cause))
     .flatMap(({ id, fixedAt }): Fix[] => {
       const actions = steps.flatMap(({ cause, given }) => (cause?.id === id && given ? [given] : []));
       return fixedAt === null ? [] : [{ kind: 'cause', cause: id, at: fixedAt - 1, actions }];

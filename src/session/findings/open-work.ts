@@ -48,8 +48,11 @@ function createStepFinder(session: Session): (matches: (step: RunStep) => boolea
   let open: readonly RunStep[] | undefined;
   return (matches) => {
     open ??= canPlanHelp(session) ? (listRoutes(world, matchSteps(session))[0] ?? []) : [];
-    const step = open.find((one) => one.given === undefined && matches(one));
-    return step === undefined ? null : resolveStep(world, step);
+    const [first = null, second] = open
+      .filter((one) => one.given === undefined && matches(one))
+      .map((step) => resolveStep(world, step));
+    // Unplugging a cable that is to be moved is only half of a repair.
+    return first?.type === 'disconnectCable' && second?.type === 'connectCable' ? second : first;
   };
 }
 
