@@ -26,9 +26,9 @@ objectives:
     title: Ursache finden und dauerhaft beheben
     hints:
       - >-
-        Prüfen Sie „Clientzugriff“ und den Pager, bevor Sie etwas ändern. Um 7:01 Uhr trifft ein Ticket mit
-        den Symptomen ein. Sind alle Benutzer von Outlook Web Access betroffen oder nur einige? Spielt der
-        Standort eine Rolle? Merken auch die Outlook-Benutzer etwas?
+        Lesen Sie die Tickets und öffnen Sie „Clientzugriff“, bevor Sie etwas ändern. Sind alle Benutzer von
+        Outlook Web Access betroffen oder nur einige? Spielt der Standort eine Rolle? Merken auch die
+        Outlook-Benutzer etwas?
       - >-
         Scheitern alle Browser, prüfen Sie die Hostheader und die SSL-Einstellung des virtuellen HTTP-Servers
         von EVS1. Ist nur die Niederlassung betroffen, prüfen Sie die ARP-Tabelle des Routers. Trifft es an

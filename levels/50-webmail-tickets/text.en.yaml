@@ -26,9 +26,8 @@ objectives:
     title: Find the cause and fix it permanently
     hints:
       - >-
-        Before you change anything, check “Client access” and the pager. A user describes the symptoms at 7:01
-        AM. Are all Outlook Web Access users affected, or only some? Does their location matter? Have Outlook
-        users noticed anything?
+        Before you change anything, read the tickets and open “Client access”. Are all Outlook Web Access
+        users affected, or only some? Does their location matter? Have Outlook users noticed anything?
       - >-
         If all browsers fail, check the host headers and the SSL setting of the HTTP virtual server on EVS1.
         If only the branch office is affected, check the router's ARP table. If some users fail in both

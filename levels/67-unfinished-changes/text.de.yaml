@@ -13,9 +13,9 @@ briefing:
     Vorgaben unter „Namen und Adressen“ entsprechen. Nennen Sie im Bericht einen Knoten, der von einem Ticket
     abwich.
   - >-
-    Hinweis: Jede der Änderungen kann zurückgenommen worden sein. CHG-41 erreicht den Pager, sobald Sie die
-    Uhr starten, und CHG-42 folgt etwa eine Minute später. Einigen Sie sich im Team auf die Sollkonfiguration,
-    bevor jemand etwas ändert.
+    Hinweis: Jede der Änderungen kann zurückgenommen worden sein. Beide Tickets erreichen den Pager wenige
+    Sekunden, nachdem Sie die Uhr gestartet haben. Einigen Sie sich im Team auf die Sollkonfiguration, bevor
+    jemand etwas ändert.
 plan:
   - { label: "Taktsignal-Switch", value: "Siehe Ticket CHG-41" }
   - { label: "Switchanschlüsse", value: "Anschluss 1 für NIC2 von NODE1, Anschluss 2 für NIC2 von NODE2" }
@@ -28,8 +28,7 @@ objectives:
       - Vergleichen Sie die beiden Knoten im Rack und in Windows. Es kann mehrere Unterschiede geben.
       - >-
         Verfolgen Sie an jedem Knoten das Kabel von NIC2 und führen Sie `ipconfig` aus. Welcher Switch und
-        welches Subnetz richtig sind, steht in den Tickets auf dem Pager. Lassen Sie die Uhr bis 8:02 Uhr
-        laufen, damit beide eintreffen.
+        welches Subnetz richtig sind, steht in den Tickets auf dem Pager.
       - - "{fixes}"
   survive:
     title: E-Mail während der Netzwerkwartung verfügbar halten

@@ -11,9 +11,8 @@ briefing:
     Task: Restore the private network so that both nodes match the change tickets and “Names and addresses”.
     In your report, name a node that did not match its ticket.
   - >-
-    Advice: Either change may have been rolled back. CHG-41 reaches the pager when you start the clock, and
-    CHG-42 follows about a minute later. In a team, agree on the target configuration before anyone changes
-    anything.
+    Advice: Either change may have been rolled back. Both tickets reach the pager within seconds after you
+    start the clock. In a team, agree on the target configuration before anyone changes anything.
 plan:
   - { label: "Heartbeat switch", value: "See ticket CHG-41" }
   - { label: "Heartbeat switch ports", value: "Port 1 for NIC2 on NODE1, port 2 for NIC2 on NODE2" }
@@ -26,7 +25,7 @@ objectives:
       - Compare the two nodes, both in the rack and in Windows. There can be more than one difference.
       - >-
         On each node, follow the cable from NIC2 and run `ipconfig`. The tickets on the pager state which
-        switch and which subnet are correct. Let the clock run until 8:02 AM to receive both.
+        switch and which subnet are correct. 
       - - "{fixes}"
   survive:
     title: Keep email running during the network maintenance

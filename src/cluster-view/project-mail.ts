@@ -41,6 +41,11 @@ function countQueuedMessages(world: World, evs: EvsId, users: number): number {
   const unavailable = world.clients === undefined ? outage.users : 0;
   const mailboxes = isOnlyDelayed || isInboundMailDelayed(world, evs) ? users : unavailable;
   if (mailboxes === 0) return 0;
-  const until = world.now - ((world.now - outage.began) % QUEUE_STEP_MS);
-  return Math.max(1, Math.round(mailboxes * estimateMessagesPerMailbox(world, outage.began, until)));
+  // An empty dial-tone database has accepted the mail that arrived earlier in the outage.
+  const hadDialTone = world.events.some(
+    ({ type, subject, at }) => type === 'users.mailMissing' && subject === evs && at >= outage.began,
+  );
+  const since = hadDialTone ? outage.from : outage.began;
+  const until = world.now - ((world.now - since) % QUEUE_STEP_MS);
+  return Math.max(1, Math.round(mailboxes * estimateMessagesPerMailbox(world, since, until)));
 }

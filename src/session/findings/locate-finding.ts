@@ -7,6 +7,7 @@ import {
   findPart,
   findResourceByName,
   getGenerationRules,
+  groupState,
   listCauseComponents,
 } from '#domain/selectors';
 import { isRecord } from '#kernel';
@@ -99,11 +100,17 @@ function findInRack(world: World, names: readonly string[]): Place | undefined {
   })[0];
 }
 
-function findInConsole(world: World, names: readonly string[]): Place | undefined {
+function findInConsole(world: World, names: readonly string[], command: Command | null): Place | undefined {
   if (world.cluster === null || getGenerationRules(world).isServerCore) return undefined;
   const findMember = (_: World, name: string) =>
     [findNodeByName(world, name)].find((one) => one?.clusterMember);
-  const [object] = [findResourceByName, findGroupByName, findNetworkByName, findMember].flatMap((find) =>
+  // A group that is online shows nothing of a problem with its stores, backups or Web site.
+  const isAboutGroup = command !== null && ('group' in command || 'resource' in command);
+  const findGroup = (_: World, name: string) =>
+    [findGroupByName(world, name)].find(
+      (one) => one && (isAboutGroup || groupState(world, one) !== 'Online'),
+    );
+  const [object] = [findResourceByName, findGroup, findNetworkByName, findMember].flatMap((find) =>
     names.flatMap((name) => find(world, name) ?? []),
   );
   return object && { view: 'console', id: object.id };
@@ -118,7 +125,7 @@ function locate(world: World, subject: Subject): Place | null {
     PHYSICAL_KINDS.includes(kind) ||
     (command !== null && 'device' in command) ||
     findInRack(world, slots) !== undefined;
-  return (isHardware ? undefined : findInConsole(world, names)) ?? findInRack(world, names) ?? null;
+  return (isHardware ? undefined : findInConsole(world, names, command)) ?? findInRack(world, names) ?? null;
 }
 
 /** Returns the equipment or cluster object that a finding concerns (F3). `world` is the state at its moment. */

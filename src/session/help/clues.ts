@@ -82,6 +82,9 @@ function findOutage(world: World): readonly Symptom[] {
   return [{ kind: 'outage', service, users: outage.users, isNeglected: neglected.length > 0 }];
 }
 
+const repeatsOutage = (symptom: Symptom): boolean =>
+  symptom.kind === 'missing' && symptom.part.code === 'usersAffected';
+
 const listRiskSymptoms = (session: Session, world: World): readonly Symptom[] =>
   explainRisks(session, world, listOpenRisks(session, world)).map((risk) => ({ kind: 'risk', risk }));
 
@@ -132,8 +135,10 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
   if (isAuthoredTrue) return { isAuthoredTrue, symptoms: [], command };
   const unrepaired = step.kind === 'none' ? listFaultProblems(world).map(toSymptom) : [];
   const open = view === null ? unrepaired : listOpenSymptoms(world, view);
-  const subject = (step.kind === 'act' && findStepSymptom(step)) || open[0] || [];
-  return { isAuthoredTrue, symptoms: findOutage(world).concat(subject), command };
+  const outage = findOutage(world);
+  const other = open.find((one) => outage.length === 0 || !repeatsOutage(one));
+  const subject = (step.kind === 'act' && findStepSymptom(step)) || other || [];
+  return { isAuthoredTrue, symptoms: outage.concat(subject), command };
 }
 
 const findFirstCommand = (session: Session, problem: Problem): Command | null =>
@@ -201,7 +206,7 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
           ...listRollbackOffers(world),
           ...(outage.length > 0 ? outage : listComplaintSymptoms(world)),
           ...listDischargingUnits(world),
-          ...open.slice(0, 1),
+          ...open.slice(0, 1).filter((one) => outage.length === 0 || !repeatsOutage(one)),
           ...listYearTasks(world),
         ],
     command: null,

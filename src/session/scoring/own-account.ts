@@ -51,7 +51,9 @@ function chargeAgainstPlan(
 ): readonly AvoidableOutage[] {
   const { systemUserMs, personUserMs } = getBudget(planned, plan);
   const isWider = ({ users }: OwnOutage) => Number(planned.every((one) => one.users < users));
-  const isRequired = ({ command }: OwnOutage) => planned.some((one) => one.command === command);
+  // Taking the System Attendant offline serves the same purpose as taking its group offline.
+  const getKind = ({ command }: OwnOutage) => (command === 'offlineResource' ? 'offlineGroup' : command);
+  const isRequired = (outage: OwnOutage) => planned.some((one) => getKind(one) === getKind(outage));
   const sorted = outages.toSorted((a, b) => isWider(a) - isWider(b) || b.userMs - a.userMs);
   const needless = sorted.slice(0, planned.length).filter((one) => !isRequired(one));
   let spent = 0;

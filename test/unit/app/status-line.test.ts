@@ -24,9 +24,9 @@ it('follows a failover, and names the failed node first', () => {
     'instructor',
   );
   session.advanceTo(ms(1000));
-  expect(readLine(session)).toEqual(['NODE1 is not responding', 'EVS1: online, but users are affected']);
+  expect(readLine(session)).toEqual(['NODE1 is not responding', 'EVS1: users affected']);
   expect(readLine(session, { ...fullDisclosure, internals: false })).toEqual([
-    'EVS1: online, but users are affected',
+    'EVS1: users affected',
     '2 of 2 nodes up',
   ]);
   session.advanceTo(minutes(5));

@@ -29,6 +29,12 @@ describe('target topology diagram', () => {
     },
   );
 
+  it('omits test servers that only draw power, and heartbeat switches', () => {
+    const getNames = (id: string) => layOutTopology(getSetupWithSolutionHardware(levelOf(id))).names;
+    expect(getNames('64-power-failure')).toMatchObject({ nodes: ['NODE1', 'NODE2'], arrays: ['ARRAY1'] });
+    expect(getNames('67-unfinished-changes').switches).toEqual(['LAN-SW1']);
+  });
+
   it('shows the starting setup if the level has no parts shelf', () => {
     const level = levelOf('01-first-cluster');
     expect(getSetupWithSolutionHardware(level)).toBe(level.setup);

@@ -1,7 +1,7 @@
 import type { PagerCard } from '#content';
 import type { DomainEvent } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
-import { minutes, ms, type SimTime } from '#kernel';
+import { minutes, ms, type SimTime, seconds } from '#kernel';
 import type { LevelText } from '#levels';
 import { isInOutage } from './complaints.ts';
 
@@ -10,9 +10,9 @@ export type TicketsByFault = NonNullable<LevelText['tickets']>;
 
 /** The time between a fault and the ticket that reports it. */
 const TICKET_DELAY = minutes(1);
-/** A colleague's note arrives with their change, so that it precedes the symptoms. */
+/** A colleague's note arrives with their change. A ticket from the first second of a run is already written. */
 const getTicketTime = ({ type, at }: DomainEvent): SimTime =>
-  ms(type === 'fault.struck' ? at + TICKET_DELAY : at);
+  ms(type === 'fault.struck' && at > seconds(1) ? at + TICKET_DELAY : at);
 
 /**
  * Returns the fault events whose tickets are due by `now`, each with its ticket time. No ticket is sent if, by

@@ -1,16 +1,31 @@
 import type { Command, DeviceSetup, WorldSetup } from '#domain';
 import type { CompiledLevel } from '#levels';
 
-/** Returns the level's setup with all the devices and cards that its setup steps and reference solution install. */
+/**
+ * Returns the level's setup with all the devices and cards that its setup steps and reference solution install,
+ * and without the servers and arrays that only draw power.
+ */
 export function getSetupWithSolutionHardware({
   setup,
   past,
   reference,
 }: Pick<CompiledLevel, 'setup' | 'past' | 'reference'>): WorldSetup {
-  return [...(past?.steps ?? []), ...reference].reduce(
-    (built, { command }) => withPart(built, command),
-    setup,
+  const commands = [...(past?.steps ?? []), ...reference].map(({ command }) => command);
+  return withoutBystanders(commands.reduce(withPart, setup), commands);
+}
+
+function withoutBystanders(setup: WorldSetup, commands: readonly Command[]): WorldSetup {
+  const cables = [...setup.cables, ...commands.filter((one) => one.type === 'connectCable')];
+  const listDevices = (isPower: boolean) =>
+    cables
+      .filter(({ cableKind }) => (cableKind === 'power') === isPower)
+      .flatMap(({ from, to }) => [from, to].map((port) => port.split('/')[0]));
+  const [powered, connected] = [listDevices(true), listDevices(false)];
+  const devices = setup.devices.filter(
+    ({ name, deviceKind }) =>
+      !['server', 'storageArray'].includes(deviceKind) || connected.includes(name) || !powered.includes(name),
   );
+  return devices.length === setup.devices.length ? setup : { ...setup, devices };
 }
 
 function withPart(setup: WorldSetup, command: Command): WorldSetup {

@@ -45,6 +45,9 @@ export function layOutTopology(setup: WorldSetup) {
     x: left + index * (ARRAY.width + GAP),
     disksMb: setup.disks.filter((disk) => disk.array === name).map(({ sizeMb }) => sizeMb),
   }));
+  // The users reach only the switches with an uplink. The others carry heartbeats.
+  const switches = ofKind('lanSwitch', 'hub');
+  const uplinks = switches.filter(({ uplink }) => uplink);
   return {
     width,
     frame,
@@ -53,7 +56,7 @@ export function layOutTopology(setup: WorldSetup) {
     names: {
       nodes: nodes.map(({ name }) => name),
       servers: servers.map(({ name }) => name),
-      switches: ofKind('lanSwitch', 'hub').map(({ name }) => name),
+      switches: (uplinks.length > 0 ? uplinks : switches).map(({ name }) => name),
       storageSwitches: ofKind('fcSwitch', 'fcHub').map(({ name }) => name),
       arrays: arrays.map(({ name }) => name),
     },
