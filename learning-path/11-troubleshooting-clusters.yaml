@@ -25,7 +25,7 @@ optionalLabs:
   - 65-tripped-breaker
   - 66-overnight-work
   - 67-unfinished-changes
-extraLabs: [26-another-colleague, 34-the-night-shift]
+extraLabs: [26-another-colleague, 30-slow-to-come-back, 34-the-night-shift]
 handbook: [troubleshooting, events, cluster-log]
 practice:
   - troubleshooting

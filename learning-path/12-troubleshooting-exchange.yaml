@@ -14,6 +14,7 @@ labs:
   - 43-log-drive-filling-up
   - 45-corrupt-database
   - 48-shared-disk
+extraLabs: [32-every-second-click]
 handbook: [mailboxes-unavailable, directory, dirty-volumes, database-repair]
 practice:
   - mailboxes-unavailable

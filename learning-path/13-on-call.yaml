@@ -13,6 +13,7 @@ labs:
   - 38-an-hour
   - 49-on-call-shift
 optionalLabs: [75-one-technician]
+extraLabs: [36-fifteen-minutes, 38-an-hour]
 handbook: [failover-limits, unsafe-actions, then-and-now]
 practice: [failover-limits, restart, events, dns-and-wins, node-software]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

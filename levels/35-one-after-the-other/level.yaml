@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 35-one-after-the-other
 chapter: cases
-course: { minutes: 15, difficulty: 3, skills: [diagnosis, failover], buildsOn: [30-slow-to-come-back, 28-the-red-light] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, failover], buildsOn: [27-not-arrived, 28-the-red-light] }
 examMinutes: 20
 weekday: friday
 starts: "13:30"

@@ -30,6 +30,15 @@ function withDesignPlan(text: LevelText, level: CompiledLevel, language: string)
   return { ...text, plan: createAddressPlan(commands, i18n.getFixedT(language, 'sandbox')) };
 }
 
+/** Lists the causes that have not occurred, and those that passed without a repair before a later outage began. */
+function listInactiveCauseIds(world: World | null): readonly string[] {
+  const causes = world?.goal.incident?.causes ?? [];
+  const latest = Math.max(...causes.map(({ role, occurredAt }) => (role === 'root' && occurredAt) || 0));
+  return causes.flatMap(({ id, fixed, occurredAt }) =>
+    occurredAt === null || (fixed.length === 0 && occurredAt < latest) ? id : [],
+  );
+}
+
 /** Returns the level's text in `language`, falling back to English. `world` supplies placeholder values. */
 export function getLocalizedLevelText(
   level: CompiledLevel,
@@ -41,8 +50,7 @@ export function getLocalizedLevelText(
   const { open, filled } = cache.get(found) ?? { open: JSON.stringify(found), filled: new Map() };
   cache.set(found, { open, filled });
   const json = fillRunPlaceholders(open, world);
-  const pending =
-    world?.goal.incident?.causes.flatMap(({ id, occurredAt }) => (occurredAt === null ? id : [])) ?? [];
+  const pending = listInactiveCauseIds(world);
   const mistakes = world === null ? [] : listColleagueMistakes(world).filter((one) => !one.isCorrected);
   const key = `${language}${pending}${JSON.stringify(mistakes)}${json}`;
   const text =

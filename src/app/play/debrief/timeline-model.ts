@@ -103,8 +103,9 @@ function toneOf(event: DomainEvent, lane: TimelineLaneId): MarkTone {
 }
 
 /** An injected fault has a mark of its own, and the game starts real-time mode without the trainee's action. */
-const isRoutine = ({ type, subject }: DomainEvent): boolean =>
+const isRoutine = ({ type, subject, data }: DomainEvent): boolean =>
   type === 'link.up' ||
+  (type === 'colleague.acted' && data.command === 'injectFault') ||
   (type === 'command.accepted' && (subject === 'injectFault' || subject === 'startRealTime'));
 
 /** Returns the timeline marks in chronological order, omitting duplicates and routine events. */

@@ -7,6 +7,7 @@ import {
   findRebuild,
   findTechnicianVisit,
   getRaidState,
+  isShift,
   listDeliveries,
   listInstallations,
   listRaidDisks,
@@ -107,7 +108,11 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
                 max={job.endsAt - job.startedAt}
                 value={world.now - job.startedAt}
               />
-              {isLate(job) && <strong className="job-late">{t('jobs.tooLate')}</strong>}
+              {isLate(job) && (
+                <strong className="job-late">
+                  {t(isShift(world.goal) ? 'jobs.afterShift' : 'jobs.tooLate')}
+                </strong>
+              )}
             </div>
           );
         })}
