@@ -11,7 +11,7 @@ labs:
   - 10-first-installation
   - 11-the-last-one-out
   - 24-one-node-at-a-time
-extraLabs: [09-from-the-catalogue]
+extraLabs: [09-from-the-catalogue, 10-first-installation]
 handbook: [requirements, before-exchange, node-states, rolling-upgrade]
 practice:
   - requirements

@@ -12,6 +12,7 @@ certification: [70-284.protocols]
 tools:
   - cluster-administrator
   - exchange-system-manager
+  - iis-manager
   - event-viewer
   - cluster-log
   - services

@@ -17,7 +17,7 @@ briefing:
     wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird ein Ausfall
     schwächer gewichtet, weil sie die lokale Kopie ihres Postfachs weiterhin lesen können.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung, die Konsole „Dienste“ und den Exchange-System-Manager.
+    Tools: Sie benötigen die Clusterverwaltung, die Konsole „Dienste“ und den IIS-Manager.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S, auf NODE1" }
@@ -64,11 +64,8 @@ objectives:
           Legen Sie auf dem aktiven Knoten für Microsoft Exchange POP3 den Starttyp „Manuell“ fest und
           schalten Sie die POP3-Ressource online.
         - >-
-          Öffnen Sie auf demselben Knoten den Exchange-System-Manager und erweitern Sie EVS1 > „Protokolle“ >
-          „HTTP“.
-        - >-
-          Öffnen Sie die Eigenschaften von „Virtueller Exchange-Server“. Klicken Sie auf der Registerkarte
-          „Zugriff“ auf die Schaltfläche für das Zertifikat dieses Knotens.
+          Öffnen Sie auf demselben Knoten den IIS-Manager und die Eigenschaften einer Website. Wählen Sie auf
+          der Registerkarte „Verzeichnissicherheit“ die Schaltfläche „Serverzertifikat“.
 lessons:
   - >-
     Exchange Server 2003 erstellt Protokollressourcen nur für SMTP und HTTP. Ressourcen für POP3 und IMAP4

@@ -17,7 +17,7 @@ briefing:
     counted for every user. Downtime is counted at a reduced rate for users in cached mode, because they can
     still read a local copy of their mailbox.
   - >-
-    Tools: You need Cluster Administrator, the Services console, and Exchange System Manager.
+    Tools: You need Cluster Administrator, the Services console, and IIS Manager.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S, on NODE1" }
@@ -59,10 +59,9 @@ objectives:
       - - >-
           On the active node, set the startup type of Microsoft Exchange POP3 to “Manual”, and then bring
           the POP3 resource online.
-        - On the same node, open Exchange System Manager and expand EVS1 > “Protocols” > “HTTP”.
         - >-
-          Right-click “Exchange Virtual Server” and select “Properties”. On the “Access” tab, select the
-          certificate button for this node.
+          On the same node, open IIS Manager and the properties of a website. On the “Directory Security” tab,
+          select “Server Certificate”.
 lessons:
   - >-
     Exchange Server 2003 creates protocol resources only for SMTP and HTTP. If you need POP3 or IMAP4, you

@@ -35,8 +35,9 @@ export function installedConsoles(
 ): readonly ConsoleId[] {
   const { isServerCore, shell } = getGenerationRules(world);
   if (isServerCore) return [shell];
+  const ids = [...allowed, ...listRepairConsoles(world.events)].filter(
+    (id) => installConditions[id]?.(world, node) !== false,
+  );
   // Exchange's certificates are installed in IIS Manager.
-  const iis = allowed.includes('exchange-system-manager') ? ['iis-manager' as const] : [];
-  const ids = new Set([...allowed, ...iis, ...listRepairConsoles(world.events)]);
-  return [...ids].filter((id) => installConditions[id]?.(world, node) !== false);
+  return [...new Set<ConsoleId>(ids.includes('exchange-system-manager') ? [...ids, 'iis-manager'] : ids)];
 }

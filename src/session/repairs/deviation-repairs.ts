@@ -79,12 +79,22 @@ const addClusterDisk: Repair = (world, read) => {
   );
 };
 
+const listPlan = ({ goal }: World) => [goal.handover, ...goal.objectives].flatMap((one) => one?.plan ?? []);
+
+const findPlannedNlb = (world: World) => listPlan(world).find((setting) => setting.kind === 'nlbCluster');
+
+/** Replaces the port rules with one for each planned port (B-15). */
+const setPortRules: Repair = (world) => {
+  const rule = { protocol: 'tcp', filtering: 'multiple', affinity: 'single' } as const;
+  const rules = findPlannedNlb(world)?.ports?.map((port) => ({ from: port, to: port, ...rule })) ?? [];
+  return issue(world, { type: 'setNlbPortRules', rules });
+};
+
 /** Sets the planned password in Active Directory, and then on each node (O-24). */
 const restorePassword: Repair = (world, read) => {
-  const { handover, objectives } = world.goal;
-  const [password] = [handover, ...objectives]
-    .flatMap((one) => one?.plan ?? [])
-    .flatMap((setting) => (setting.kind === 'serviceAccount' ? (setting.password ?? []) : []));
+  const [password] = listPlan(world).flatMap((setting) =>
+    setting.kind === 'serviceAccount' ? (setting.password ?? []) : [],
+  );
   if (password === undefined) return issue(world);
   return issue(
     world,
@@ -150,6 +160,9 @@ const repairs: { readonly [Code in MissingPartCode]?: Repair } = {
   planBasicDisk: revertDisk,
   planClusterDisk: addClusterDisk,
   planPassword: restorePassword,
+  planNlbPort: setPortRules,
+  planNlbMode: (world) =>
+    issue(world, { type: 'setNlbMode', mode: findPlannedNlb(world)?.mode ?? 'unicast' }),
   planOwners: setOwners,
   planOwner: (world, read) =>
     issue(world, {

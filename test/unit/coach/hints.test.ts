@@ -91,13 +91,13 @@ describe('the hints of a lab (H5)', () => {
 });
 
 describe('a way other than the solution’s', () => {
-  function listAdvice(session: Session) {
+  function listAdvice(session: Session, medal = 'gold') {
     const advice: string[] = [];
     const run = followHelp(session, {
       onStep: (step) =>
         step.kind !== 'wait' && advice.push(step.kind === 'act' ? step.command.type : step.kind),
     });
-    expect(run.session.report().medal).toBe('gold');
+    expect(run.session.report().medal).toBe(medal);
     return advice;
   }
 
@@ -109,6 +109,20 @@ describe('a way other than the solution’s', () => {
     const advice = listAdvice(session);
     expect(advice).toContain('setQuorum');
     expect(advice).not.toContain('undo');
+  });
+
+  it('is corrected by changing the port rules and the mode of an NLB cluster (B-15)', () => {
+    const session = start('20-glass-doors');
+    const rules = [{ from: 0, to: 65_535, protocol: 'both', filtering: 'multiple', affinity: 'single' }];
+    submitAll(
+      session,
+      listSolution(session).map((one) =>
+        one.type === 'createNlbCluster' ? ({ ...one, rules, mode: 'multicast' } as Command) : one,
+      ),
+    );
+    wait(session, minutes(1));
+    // The users are already connected, and each change interrupts them.
+    expect(listAdvice(session, 'silver').toSorted()).toEqual(['setNlbMode', 'setNlbPortRules']);
   });
 
   it('is accepted if it has met the objective', () => {

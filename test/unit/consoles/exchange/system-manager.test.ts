@@ -333,7 +333,7 @@ describe('Start menu', () => {
       ...world,
       entities: { ...world.entities, node: { ...world.entities.node, 'node:NODE2': bare } },
     };
-    expect(installedConsoles(tools, world, 'NODE2')).toEqual(tools);
+    expect(installedConsoles(tools, world, 'NODE2')).toEqual([...tools, 'iis-manager']);
     expect(installedConsoles(tools, without as World, 'NODE2')).toEqual(['services']);
   });
 });
