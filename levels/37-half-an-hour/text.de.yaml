@@ -26,8 +26,8 @@ objectives:
     title: ASR-Sicherungssatz für einen Knoten erstellen
     hints:
       - >-
-        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung in
-        einer störungsfreien Phase.
+        Wenn Benutzer betroffen sind, untersuchen Sie zuerst diese Störung. Eine Sicherung dauert vier Minuten
+        und beeinträchtigt den Betrieb nicht. Starten Sie sie in einer störungsfreien Phase.
       - >-
         Ein ASR-Sicherungssatz besteht aus einem Band und einer Diskette. Wenn der Knoten während der
         Sicherung ausfällt, müssen Sie den Vorgang wiederholen.
@@ -44,13 +44,14 @@ objectives:
     title: Postfachzugriff für alle bei Schichtende sicherstellen
     hints:
       - >-
-        Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
-        jedem Ausfall, welche Komponenten Sie reparieren müssen.
+        Wenn Benutzer betroffen sind, prüfen Sie vor jedem Eingriff, ob die automatische Wiederherstellung
+        bereits läuft. Ein Failover behebt nicht jeden Fehler und stellt die Redundanz nicht wieder her.
       - >-
-        Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
-        sehen Sie, ob Windows noch reagiert. Wenn beide Knoten laufen und trotzdem Benutzer betroffen sind,
-        prüfen Sie die Verbindungs-LEDs, das Standardgateway und das Anwendungsprotokoll. Prüfen Sie nach
-        jeder Nachricht von Tom, ob NODE1 EVS1 noch übernehmen kann.
+        Wenn ein Knoten ausgefallen ist, prüfen Sie seine Stromversorgung und seinen Bildschirm. Wenn beide
+        Knoten laufen und trotzdem Benutzer betroffen sind, prüfen Sie die Verbindungs-LEDs, das
+        Standardgateway und das Anwendungsprotokoll. Wenn Sie oder der Techniker Transaktionsprotokolle
+        verschieben, starten Sie danach eine normale Sicherung der Informationsspeicher. Prüfen Sie nach jeder
+        Nachricht von Tom, ob NODE1 EVS1 noch übernehmen kann.
       - - "{fixes}"
         - >-
           Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher
@@ -100,8 +101,8 @@ causes:
     fix:
       - >-
         Verschieben Sie die ältesten übernommenen Protokolle auf ein anderes Laufwerk, und stellen Sie die
-        Informationsspeicher bereit. Alternativ wählen Sie „Anrufen“ > „Techniker“ und „Das Protokolllaufwerk ist
-        voll“. Das dauert 10 Minuten.
+        Informationsspeicher bereit. Alternativ wählen Sie „Anrufen“ > „Techniker“ und „Das Protokolllaufwerk
+        ist voll“. Das dauert 10 Minuten.
       - Starten Sie in beiden Fällen eine normale Sicherung. Ohne die Protokolle ist kein Rollforward möglich.
     takeaway: >-
       Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher

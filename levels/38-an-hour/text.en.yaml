@@ -25,7 +25,9 @@ objectives:
   work:
     title: Create an ASR backup set for each node
     hints:
-      - A backup takes four minutes and does not affect users. Run the backup between incidents.
+      - >-
+        If users are affected, investigate that incident first. A backup takes four minutes and does not
+        interrupt them, so run it between incidents.
       - >-
         An ASR backup set consists of a tape and a floppy disk. If the node fails during the backup, you must
         run the backup again.
@@ -42,13 +44,13 @@ objectives:
     title: End the shift with all mailboxes available
     hints:
       - >-
-        Automatic failover restores service, but not redundancy. After each failure, identify the components
-        that need repair.
+        If users are affected, check whether the cluster is already recovering before you intervene. Failover
+        does not fix every fault, and it never restores redundancy.
       - >-
-        If a node is down, go to the rack and check whether the node has power. On the server screen, check
-        whether Windows is responding. If both nodes are running but users are affected, check the link
-        lights, the default gateway and the Application log. After each message from Tom, verify that NODE1
-        can still host EVS1.
+        If a node is down, check its power and its screen. If both nodes are running but users are affected,
+        check the link lights, the default gateway and the Application log. If you or the technician move
+        transaction logs, start a normal backup of the stores afterward. After each message from Tom, verify
+        that NODE1 can still host EVS1.
       - - "{fixes}"
         - >-
           Check this hint again after each incident. It lists the repairs for all faults that have occurred so

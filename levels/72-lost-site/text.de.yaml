@@ -37,8 +37,10 @@ objectives:
         Falls NODE1 läuft, zeigt `Get-NetAdapter` an seinem Bildschirm, ob die Netzwerkadapter noch verbunden
         sind.
       - >-
-        Wenn die Server in Riverside noch laufen, reparieren Sie die Verbindung. Ist der Standort ausgefallen,
-        erzwingen Sie das Quorum auf einem Knoten in Hilltop.
+        Wenn die Server in Riverside noch laufen, reparieren Sie die Verbindung. Prüfen Sie, ob beide
+        LAN-Switches Strom haben und die LEDs der Standortverbindung leuchten. Besteht trotz angeschlossenem
+        Kabel keine Verbindung, probieren Sie andere Anschlüsse. Ist der Standort ausgefallen, erzwingen Sie
+        das Quorum auf einem Knoten in Hilltop.
       - - Falls Riverside noch antwortet, lassen Sie die Uhr laufen. Die Reparatur hängt vom Ausfall ab.
         - >-
           Stellen Sie zuerst den Zugriff wieder her. Die Reparatur am eigenen Standort gehört auch zum

@@ -34,8 +34,9 @@ objectives:
         both cases. Check the LEDs and screens in rack A. If NODE1 is running, `Get-NetAdapter` on its screen
         shows whether it still has a link.
       - >-
-        If the servers at Riverside are still running, repair the connection. If that site is down, force
-        quorum on one node at Hilltop.
+        If the servers at Riverside are still running, repair the connection. Check that both LAN switches
+        have power and that the site link’s LEDs are on. If a connected cable has no link, try other ports. If
+        that site is down, force quorum on one node at Hilltop.
       - - If Riverside is still responding, let the clock run. The repair depends on what fails.
         - >-
           Restore access first. Your task also requires the repair at Hilltop, but it is less urgent.
