@@ -16,7 +16,6 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, {plan:EVS1.address}, Datenträger S" }
   - { label: Exchange-Programmdateien, value: "{plan:programFiles.path} auf jedem Knoten" }
-  - { label: Anzahl der Fehler, value: "5" }
 objectives:
   redundancy:
     title: Alle fünf Fehler beheben

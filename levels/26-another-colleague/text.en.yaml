@@ -16,7 +16,6 @@ plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, {plan:EVS1.address}, disk S" }
   - { label: Exchange program files, value: "{plan:programFiles.path} on each node" }
-  - { label: Errors to find, value: "5" }
 objectives:
   redundancy:
     title: Fix all five errors

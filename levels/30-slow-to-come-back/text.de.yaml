@@ -10,9 +10,6 @@ briefing:
   - >-
     Aufgabe: Halten Sie die Ausfallzeit so gering wie möglich. Stellen Sie außerdem sicher, dass der Cluster
     eine weitere Störung übersteht. Nennen Sie im Störungsbericht die Ursache des ersten Ausfalls.
-  - >-
-    Hinweise: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft. Entscheiden
-    Sie dann, wie lange Sie abwarten können.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1, Datenträger S" }
@@ -40,7 +37,9 @@ objectives:
   again:
     title: Zweiten Ausfall überstehen
     hints:
-      - Weitere Maßnahmen sind nicht nötig. Warten Sie den nächsten Ausfall ab.
+      - >-
+        Weitere Reparaturen sind nicht nötig. Ermitteln Sie die Ursache des ersten Ausfalls, bevor der nächste
+        eintritt, denn die Ereignisprotokolle eines ausgefallenen Knotens können Sie nicht lesen.
       - >-
         Suchen Sie im Systemprotokoll auf {taker:second|dem verbliebenen Knoten} nach dem Ereignis 1135 und
         den anschließenden Ereignissen zum Failover der Gruppen.

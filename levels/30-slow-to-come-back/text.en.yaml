@@ -10,9 +10,6 @@ briefing:
   - >-
     Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure. In
     the incident report, name the cause of the first outage.
-  - >-
-    Advice: Before you intervene, check whether automatic recovery is already in progress. If recovery has
-    started, decide how long you can wait for it to finish.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1, disk S" }
@@ -39,7 +36,9 @@ objectives:
   again:
     title: Survive a second failure
     hints:
-      - No further action is required. Wait for the next failure.
+      - >-
+        No further repair is required. Find the cause of the first outage before the next failure, because you
+        cannot read the event logs on a node that is down.
       - >-
         In the System log on {taker:second|the surviving node}, look for event 1135, followed by the group
         failover events.

@@ -152,7 +152,8 @@ causes:
     question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
 tempting:
   restarts-everything: >-
-    Wenn Sie beide Knoten neu starten, ohne die nächtlichen Änderungen zu prüfen, verlieren Sie Zeit. Ein Neustart behebt weder Konfigurations- noch Verkabelungsfehler.
+    Wenn Sie beide Knoten neu starten, ohne die nächtlichen Änderungen zu prüfen, verlieren Sie Zeit. Ein
+    Neustart behebt weder Konfigurations- noch Verkabelungsfehler.
 lessons:
   - >-
     Zu Beginn des nächtlichen Ausfalls lief der Cluster fehlerfrei. Eine kurze Prüfung anderer Dienste hätte

@@ -11,13 +11,14 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie die Ursache und sorgen Sie dafür, dass alle Informationsspeicher fehlerfrei laufen
     und sämtliche E-Mails enthalten. Erstellen Sie danach eine neue vollständige Sicherung und sorgen Sie für
-    vollständige Redundanz. Sie haben bis 16:30 Uhr Zeit. Es dürfen keine zugestellten E-Mails verloren gehen.
+    vollständige Redundanz. Sie haben bis 16:30 Uhr Zeit.
 plan:
   - { label: EVS1, value: 'Auf NODE1, Datenbanken auf Laufwerk S, Transaktionsprotokolle auf Laufwerk L' }
   - { label: Vertrieb, value: '250 Postfächer in Mailbox Store (EVS1), First Storage Group' }
   - { label: Datenbank des Vertriebs, value: 'S:\Exchsrvr\MDBDATA\priv1.edb' }
   - { label: Transaktionsprotokolle des Vertriebs, value: 'L:\Exchsrvr\mdbdata' }
   - { label: Temporärer Ordner für Wiederherstellungen, value: 'S:\Restore' }
+  - { label: Name für einen neuen Postfachspeicher, value: Sales }
   - { label: Archivfreigabe, value: '\\DC1\Archive' }
 objectives:
   stores:
@@ -191,7 +192,7 @@ causes:
       - >-
         Klicken Sie unter Mailbox Store (EVS1) mit der rechten Maustaste auf „Postfächer“ und wählen Sie
         „Exchange-Aufgaben“ > „Postfach verschieben“. Verschieben Sie alle 250 Postfächer nach Sales und
-        lassen Sie bis zu 10 beschädigte Elemente überspringen.
+        lassen Sie bis zu 10 beschädigte Elemente überspringen. Übersprungene Elemente gehen verloren.
       - >-
         Wählen Sie nach dem Verschieben im Kontextmenü von Mailbox Store (EVS1) „Bereitstellung des
         Informationsspeichers aufheben“ und danach „Löschen“.
@@ -275,5 +276,5 @@ lessons:
     Ein Cluster schützt vor Serverausfällen, enthält aber jede Datenbank nur einmal. Die Daten schützen Sie
     nur mit Sicherungen und Transaktionsprotokollen.
   - >-
-    Wenn sich ein Informationsspeicher nicht bereitstellen lässt, kommen mehrere Ursachen infrage. Lesen Sie
-    zuerst das ESE-Ereignis und verwenden Sie `eseutil /p` nur als letztes Mittel.
+    Datenbankfehler können verschiedene Ursachen haben. Lesen Sie zuerst das ESE-Ereignis und verwenden Sie
+    `eseutil /p` nur als letztes Mittel.

@@ -10,14 +10,14 @@ briefing:
     users are in Second Storage Group. A full backup is scheduled for 1:00 AM every night.
   - >-
     Task: Find the cause, and return every store to a healthy state with all of its email. Then run a new full
-    backup, and make sure that the cluster is fully redundant. Finish by 4:30 PM. Do not lose any delivered
-    email.
+    backup, and make sure that the cluster is fully redundant. Finish by 4:30 PM.
 plan:
   - { label: EVS1, value: 'On NODE1, databases on drive S, transaction logs on drive L' }
   - { label: Sales, value: '250 mailboxes in Mailbox Store (EVS1), First Storage Group' }
   - { label: Sales database, value: 'S:\Exchsrvr\MDBDATA\priv1.edb' }
   - { label: Sales transaction logs, value: 'L:\Exchsrvr\mdbdata' }
   - { label: Temporary folder for restores, value: 'S:\Restore' }
+  - { label: Name for any new mailbox store, value: Sales }
   - { label: Archive share, value: '\\DC1\Archive' }
 objectives:
   stores:
@@ -171,7 +171,8 @@ causes:
         the store Sales, keep its database on drive S, and mount it.
       - >-
         Under Mailbox Store (EVS1), right-click “Mailboxes” and select “Exchange Tasks” > “Move Mailbox”. Move
-        all 250 mailboxes to Sales, and allow the wizard to skip 10 corrupted items.
+        all 250 mailboxes to Sales, and allow the wizard to skip up to 10 corrupted items. Skipped items are
+        lost.
       - >-
         When the move is complete, right-click Mailbox Store (EVS1) and select “Dismount Store”. Then select
         “Delete”.
@@ -248,5 +249,5 @@ lessons:
     A cluster protects against server failure, but it has only one copy of each database. Only backups and
     transaction logs protect the data.
   - >-
-    Several different problems prevent a store from mounting. Read the ESE event before you choose a fix, and
-    use `eseutil /p` only as a last resort.
+    Database errors have several possible causes. Read the ESE event before you choose a fix, and use
+    `eseutil /p` only as a last resort.

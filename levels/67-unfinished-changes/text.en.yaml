@@ -25,7 +25,7 @@ objectives:
       - Compare the two nodes, both in the rack and in Windows. There can be more than one difference.
       - >-
         On each node, follow the cable from NIC2 and run `ipconfig`. The tickets on the pager state which
-        switch and which subnet are correct. 
+        switch and which subnet are correct.
       - - "{fixes}"
   survive:
     title: Keep email running during the network maintenance
@@ -53,22 +53,22 @@ twists:
 causes:
   node1-old-switch:
     fix:
-      - Move the cable of NODE1 from HB-SW1 to port 1 of HB-SW2. NODE2 belongs on port 2.
+      - Move the NODE1 heartbeat cable from HB-SW1 to port 1 of HB-SW2. NODE2 belongs on port 2.
     takeaway: A link light confirms only the connection to the switch, and not the path to the other node.
     question: How do the nodes differ, and which one matches the change ticket?
   node1-new-switch:
     fix:
-      - Move the cable of NODE1 from HB-SW2 to port 1 of HB-SW1. NODE2 belongs on port 2.
+      - Move the NODE1 heartbeat cable from HB-SW2 to port 1 of HB-SW1. NODE2 belongs on port 2.
     takeaway: A link light confirms only the connection to the switch, and not the path to the other node.
     question: How do the nodes differ, and which one matches the change ticket?
   node2-old-switch:
     fix:
-      - Move the cable of NODE2 from HB-SW1 to port 2 of HB-SW2. NODE1 belongs on port 1.
+      - Move the NODE2 heartbeat cable from HB-SW1 to port 2 of HB-SW2. NODE1 belongs on port 1.
     takeaway: A link light confirms only the connection to the switch, and not the path to the other node.
     question: How do the nodes differ, and which one matches the change ticket?
   node2-new-switch:
     fix:
-      - Move the cable of NODE2 from HB-SW2 to port 2 of HB-SW1. NODE1 belongs on port 1.
+      - Move the NODE2 heartbeat cable from HB-SW2 to port 2 of HB-SW1. NODE1 belongs on port 1.
     takeaway: A link light confirms only the connection to the switch, and not the path to the other node.
     question: How do the nodes differ, and which one matches the change ticket?
   node1-old-subnet:
