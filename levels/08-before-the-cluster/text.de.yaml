@@ -17,6 +17,7 @@ briefing:
     -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
+  - { label: Verbindungsnamen, value: "Public an NIC1, Private an NIC2" }
   - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
   - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
   - label: Subnetzmasken und Gateway
@@ -34,7 +35,7 @@ objectives:
       disks: Gemeinsame Datenträger formatieren
       account: Clusterdienstkonto erstellen
       first-node: Cluster auf dem ersten Knoten erstellen
-      addresses: IP-Adressen des zweiten Knotens festlegen
+      addresses: IP-Adressen beider Knoten festlegen
       domain: Knoten in die Domäne aufnehmen
       second-node: Zweiten Knoten hinzufügen
     hints:
@@ -133,8 +134,8 @@ objectives:
           „Dienste“ oder die Clusterverwaltung.
 lessons:
   - >-
-    Prüfen Sie vorab Datenträger, Domänenmitgliedschaft und Active Directory. Eine fehlende Voraussetzung
-    führt oft erst mehrere Schritte später zu einem Fehler.
+    Gemeinsame Datenträger müssen Basisdatenträger sein, und jeder Knoten muss der Domäne angehören. Bereiten
+    Sie Active Directory mit ForestPrep und dann mit DomainPrep vor, bevor Sie Exchange installieren.
   - >-
     Wenn zwei Server vor dem Erstellen des Clusters auf denselben Datenträger zugreifen, können Daten
     beschädigt werden. Schalten Sie den zweiten Server deshalb erst ein, wenn der Cluster erstellt ist.

@@ -16,6 +16,7 @@ briefing:
     Administrator, System in Control Panel, and Exchange Setup.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }
+  - { label: Connection names, value: "Public on NIC1, Private on NIC2" }
   - { label: NODE1, value: "Public {plan:NODE1.address}, Private {plan:NODE1.address.2}" }
   - { label: NODE2, value: "Public {plan:NODE2.address}, Private {plan:NODE2.address.2}" }
   - label: Subnet masks and gateway
@@ -32,7 +33,7 @@ objectives:
       disks: Format the shared disks
       account: Create the Cluster service account
       first-node: Create the cluster on the first node
-      addresses: Set both IP addresses on the second node
+      addresses: Set the IP addresses on both nodes
       domain: Join the nodes to the domain
       second-node: Add the second node
     hints:
@@ -123,8 +124,8 @@ objectives:
           that node.
 lessons:
   - >-
-    Check the disks, domain membership, and Active Directory before you begin. A missing prerequisite often
-    does not cause an error until several steps later.
+    Shared cluster disks must be basic disks, and every node must be a domain member. Before you install
+    Exchange, prepare Active Directory by running ForestPrep and then DomainPrep.
   - >-
     Two servers can corrupt a shared disk if they both access it before the cluster exists. Keep the second
     server off until you have created the cluster.

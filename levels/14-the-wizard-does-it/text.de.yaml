@@ -12,9 +12,8 @@ briefing:
     enthält. Verwenden Sie dazu den Assistenten für Clusteranwendungen. Sobald die Postfächer verfügbar sind,
     fügen Sie NODE2 hinzu und bereiten Sie ihn für das Failover vor.
   - >-
-    Hinweise: Erstellen Sie zunächst die IP-Adresse und den Netzwerknamen. Die Systemaufsicht können Sie erst
-    hinzufügen, wenn beide online sind. Etwa zwei Stunden nach der ersten Benutzeranmeldung fällt der aktive
-    Knoten aus.
+    Hinweise: Schließen Sie die Arbeiten an NODE2 innerhalb von zwei Stunden nach der ersten Benutzeranmeldung
+    ab. Bald darauf fällt der aktive Knoten aus.
   - >-
     Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 plan:
@@ -23,6 +22,7 @@ plan:
   - { label: Ressourcengruppe, value: "Disk Group 2 (enthält Disk S), neuer Name EVS1" }
   - { label: Exchange-Gruppen, value: "First Administrative Group, First Routing Group" }
   - { label: Datenverzeichnis, value: "{plan:EVS1.folder}" }
+  - { label: Weitere Gruppen, value: "Cluster Group (Disk Q; MSDTC auf Disk X), Disk Group 1 (leer)" }
   - { label: Quorumressource, value: "Local Quorum (aktuell), Disk Q: (geplant)" }
   - { label: Zweiter Knoten, value: "NODE2, Exchange-Pfad {plan:programFiles.path}" }
 objectives:

@@ -12,8 +12,8 @@ briefing:
     the group that contains Disk S. When users can access their mailboxes, add NODE2 and prepare it for
     failover.
   - >-
-    Advice: Create the IP address and network name first. You can add the System Attendant only after they are
-    online. The active node will fail about two hours after the first user connects.
+    Advice: Finish the work on NODE2 within two hours after the first user connects. The active node will fail
+    soon after that.
   - >-
     Tools: You need Cluster Administrator and Exchange Setup.
 plan:
@@ -22,6 +22,7 @@ plan:
   - { label: Resource group, value: "Disk Group 2 (contains Disk S), to be renamed EVS1" }
   - { label: Exchange groups, value: "First Administrative Group, First Routing Group" }
   - { label: Data directory, value: "{plan:EVS1.folder}" }
+  - { label: Other groups, value: "Cluster Group (Disk Q; MSDTC on Disk X), Disk Group 1 (empty, not used)" }
   - { label: Quorum resource, value: "Local Quorum (current), Disk Q: (planned)" }
   - { label: Second node, value: "NODE2, Exchange path {plan:programFiles.path}" }
 objectives:

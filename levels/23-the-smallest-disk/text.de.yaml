@@ -10,12 +10,10 @@ briefing:
     das frühere Testsystem ARRAY2. ARRAY2 ist schon zweimal ausgefallen und wird nicht mehr gewartet.
   - >-
     Aufgabe: Erstellen Sie den Cluster und installieren Sie Exchange auf beiden Knoten. EVS1 muss noch heute
-    für 150 Benutzer verfügbar sein. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene
-    Quorum, bevor Sie die Konfiguration übernehmen.
+    für 150 Benutzer verfügbar sein.
   - >-
-    Hinweise: Speichern Sie keine wichtigen Daten auf ARRAY2. Dieses System wird nach der Inbetriebnahme von
-    EVS1 dauerhaft ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
-    Betrieb länger als ein bis zwei Minuten unterbrechen.
+    Hinweise: ARRAY2 fällt nach der Inbetriebnahme von EVS1 aus, später auch der aktive Knoten. Keiner der
+    beiden Ausfälle soll den Betrieb länger unterbrechen, als ein Failover dauert.
   - >-
     Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 plan:
@@ -115,11 +113,12 @@ objectives:
       - - >-
           Wenn der Cluster einen Hauptknotensatz verwendet, legen Sie Disk Q als Quorumressource fest,
           solange beide Knoten in Betrieb sind.
+        - Falls Exchange nur auf einem Knoten installiert ist, führen Sie Setup auch auf dem anderen aus.
         - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
 lessons:
   - >-
-    Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit des
-    Speichersystems spielt bei der Auswahl keine Rolle.
+    Der Assistent schlägt den kleinsten geeigneten NTFS-Datenträger vor, auch wenn dessen Speichersystem
+    unzuverlässig ist. Über „Quorum“ wählen Sie einen anderen Datenträger aus.
   - >-
     Der Quorumdatenträger enthält nur wenige Daten, ist aber ein Single Point of Failure. Der Ausfall dieses
     Datenträgers legt den gesamten Cluster still, auch wenn alle Knoten und Daten intakt sind.
@@ -128,5 +127,5 @@ lessons:
     Wenn zwei Knoten gemeinsame Datenträger nutzen, verwenden Sie einen Quorumdatenträger im zuverlässigsten
     Speichersystem.
   - >-
-    Ein ungeeigneter Quorumdatenträger macht sich erst bemerkbar, wenn er ausfällt. Solange der Cluster
-    fehlerfrei läuft, lässt sich das Quorum in einer Minute verschieben.
+    Sie können das Quorum im laufenden Betrieb verschieben. Ist der Quorumdatenträger bereits ausgefallen,
+    müssen Sie den Clusterdienst zuerst auf einem Knoten mit dem Parameter `/fixquorum` starten.

@@ -10,11 +10,10 @@ briefing:
     system that has failed twice and is no longer maintained.
   - >-
     Task: Create the cluster and install Exchange on both nodes. EVS1 must be online for 150 users by the end
-    of the day. In the New Server Cluster Wizard, review the proposed quorum before you accept the
-    configuration.
+    of the day.
   - >-
-    Advice: Do not store critical data on ARRAY2. This array will fail permanently after EVS1 comes online.
-    The active node will fail later. Neither failure should interrupt service for more than a minute or two.
+    Advice: ARRAY2 will fail after EVS1 comes online, and the active node will fail later. Neither failure
+    should interrupt service for longer than a failover takes.
   - >-
     Tools: You need Cluster Administrator and Exchange Setup.
 plan:
@@ -109,11 +108,12 @@ objectives:
       - - >-
           If the cluster uses a majority node set, change the quorum resource to Disk Q while both nodes are
           up.
+        - If Exchange is installed on only one node, run Exchange Setup on the other node.
         - Select “Skip to the next alert” in the top bar.
 lessons:
   - >-
-    The wizard selects the smallest NTFS disk that is large enough for the quorum. The wizard does not
-    consider the reliability of the storage array.
+    The wizard proposes the smallest suitable NTFS disk for the quorum, even if its storage array is
+    unreliable. To choose a different disk, select “Quorum” before you create the cluster.
   - >-
     The quorum disk stores very little data, but it is a single point of failure. If this disk fails, the
     entire cluster stops, even if all nodes and data disks are healthy.
@@ -121,5 +121,5 @@ lessons:
     A local quorum is intended for a single node, and a majority node set is intended for three or more
     nodes. For two nodes with shared storage, use a quorum disk on your most reliable array.
   - >-
-    Placing the quorum on an unreliable disk causes no symptoms until that disk fails. While the cluster is
-    healthy, moving the quorum takes only a minute.
+    You can move the quorum to a different disk while the cluster is running. After the quorum disk fails, you
+    must first start the Cluster service on one node with the `/fixquorum` switch.
