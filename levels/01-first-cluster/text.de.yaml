@@ -68,7 +68,10 @@ objectives:
         - >-
           Initialisieren Sie in der Datenträgerverwaltung beide Datenträger. Formatieren Sie Datenträger 1 als
           Laufwerk Q und Datenträger 2 als Laufwerk S.
-        - Erstellen Sie in „Active Directory-Benutzer und -Computer“ das Benutzerkonto svc-cluster.
+        - >-
+          Erstellen Sie in „Active Directory-Benutzer und -Computer“ das Benutzerkonto svc-cluster.
+          Deaktivieren Sie „Benutzer muss Kennwort bei der nächsten Anmeldung ändern“ und aktivieren Sie
+          „Kennwort läuft nie ab“.
         - >-
           Wählen Sie in der Clusterverwaltung „Neuen Cluster erstellen“ und geben Sie die Werte aus „Namen und
           Adressen“ ein.
@@ -126,7 +129,7 @@ objectives:
         - >-
           Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
           Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
-          und das Netzwerk Public.
+          und das öffentliche Netzwerk (10.1.0.0).
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
@@ -174,14 +177,12 @@ objectives:
           Ausfallzeit verursachen.
 lessons:
   - >-
-    Der Cluster hat nach etwa 15 Sekunden auf den Ausfall reagiert. Der größte Teil der Ausfallzeit entfiel
+    Der Cluster hat binnen Sekunden auf den Ausfall reagiert. Der größte Teil der Ausfallzeit entfiel
     auf den Start von Exchange auf {taker:power-loss|dem verbleibenden Knoten}.
   - >-
-    Redundante Netzteile schützen vor dem Ausfall eines Netzteils oder Stromkreises. Hier wurden an
-    {hit:power-loss|einem Knoten} beide Stromkabel abgezogen, sodass der andere Knoten übernehmen musste.
-  - >-
     Mit redundanten Netzteilen, Netzwerken und Speicherpfaden übersteht ein Knoten viele Komponentenausfälle
-    ohne Failover.
+    ohne Failover. Hier wurden an {hit:power-loss|einem Knoten} beide Stromkabel abgezogen, sodass der andere
+    Knoten übernehmen musste.
   - >-
     Reparieren Sie den ausgefallenen Knoten nach einem Failover umgehend. Bis zur Reparatur ist der
     verbleibende Knoten ein Single Point of Failure.

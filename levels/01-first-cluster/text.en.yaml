@@ -59,7 +59,9 @@ objectives:
           On NODE1, open Network Connections and configure both connections with the values listed under
           “Names and addresses”.
         - In Disk Management, initialize both disks. Format disk 1 as drive Q and disk 2 as drive S.
-        - In Active Directory Users and Computers, create the svc-cluster user account.
+        - >-
+          In Active Directory Users and Computers, create the svc-cluster user account. Clear “User must
+          change password at next logon”, and select “Password never expires”.
         - >-
           In Cluster Administrator, select “Create new cluster” and enter the values listed under “Names and
           addresses”.
@@ -113,7 +115,8 @@ objectives:
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
           Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
-          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
+          dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the public network
+          (10.1.0.0).
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
           enter EVS1 as the network name.
@@ -155,14 +158,12 @@ objectives:
         - Leave EVS1 on its current node. Moving the group back now would cause another minute of downtime.
 lessons:
   - >-
-    The cluster responded to the failure in about 15 seconds. Most of the downtime occurred while Exchange was
+    The cluster responded to the failure within seconds. Most of the downtime occurred while Exchange was
     starting on {taker:power-loss|the surviving node}.
   - >-
-    Redundant power supplies protect against the loss of one power supply or feed. In this case, both power
-    cables on {hit:power-loss|one node} were unplugged, so the other node had to take over.
-  - >-
     Redundant power supplies, networks, and storage paths allow a node to survive many component failures
-    without a failover.
+    without a failover. In this case, both power cables on {hit:power-loss|one node} were unplugged, so the
+    other node had to take over.
   - >-
     After a failover, repair the failed node promptly. Until the repaired node rejoins the cluster, the
     surviving node is a single point of failure.

@@ -10,9 +10,8 @@ briefing:
     Elektriker hat Schmorspuren an der Zuleitung von PDU-A entdeckt. Die Leiste könnte noch heute Vormittag
     ausfallen.
   - >-
-    Aufgabe: Legen Sie Stromversorgung und Speicherpfade redundant aus, bevor PDU-A ausfällt. Die USV im Rack
-    hat freie Ausgänge. Die Knoten und das Speichersystem verfügen über je ein zweites Netzteil. Auch der
-    zweite Speichercontroller ist noch frei.
+    Aufgabe: Legen Sie Stromversorgung und Speicherpfade redundant aus, bevor PDU-A ausfällt. Sie benötigen
+    dafür nur Kabel und die freien Anschlüsse im Rack.
   - >-
     Hinweise: Schon das kurze Abziehen eines Kabels kann einen Ausfall verursachen.
 plan:
@@ -40,7 +39,7 @@ objectives:
     title: Ausfall der Steckdosenleiste überstehen
     hints:
       - Wenn Sie das erste Ziel erreicht haben, sind keine weiteren Maßnahmen nötig.
-      - Spulen Sie zum nächsten Ereignis vor. Prüfen Sie nach dem Ausfall von PDU-A die LEDs der Netzteile.
+      - Spulen Sie zur nächsten Warnung vor. Prüfen Sie nach dem Ausfall von PDU-A die LEDs der Netzteile.
       - - Wählen Sie „Zur nächsten Warnung vorspulen“ und warten Sie, bis PDU-A ausfällt.
         - Prüfen Sie, ob die Knoten und das Speichersystem weiterhin über UPS-A versorgt werden.
 lessons:

@@ -9,9 +9,8 @@ briefing:
     has only one storage path. An electrician has found scorch marks on the outlet that supplies PDU-A. The
     outlet could fail this morning.
   - >-
-    Task: Eliminate these single points of failure before PDU-A loses power. The UPS in the rack has free
-    outlets. The nodes and the array each have an unused second power supply. The array's second controller is
-    also unused.
+    Task: Eliminate these single points of failure before PDU-A loses power. You need only cables and the
+    unused ports and outlets in the rack.
   - >-
     Advice: Unplugging a cable, even briefly, can cause an outage.
 plan:
@@ -37,7 +36,7 @@ objectives:
     title: Survive a power strip failure
     hints:
       - If you have met the first objective, no further action is required.
-      - Skip ahead to the next event. After PDU-A fails, check the power supply LEDs.
+      - Skip to the next alert. After PDU-A fails, check the power supply LEDs.
       - - Select “Skip to the next alert”, and wait for PDU-A to fail.
         - Verify that the nodes and the array keep running on power from UPS-A.
 lessons:

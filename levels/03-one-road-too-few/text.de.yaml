@@ -69,10 +69,9 @@ objectives:
           schalten Sie EVS1 online.
 lessons:
   - >-
-    Mit nur einem Taktsignalnetzwerk kann der Cluster einen Kabeldefekt nicht von einem Knotenausfall
-    unterscheiden. Bei der anschließenden Arbitrierung wird deshalb ein intakter Knoten aus dem Cluster
-    ausgeschlossen.
+    Mit einem zweiten Taktsignalnetzwerk kann der Cluster einen Kabeldefekt von einem Knotenausfall
+    unterscheiden. Andernfalls würde schon ein loses Kabel einen intakten Knoten aus dem Cluster ausschließen.
   - >-
     Wenn Sie das öffentliche Netzwerk auch für die interne Kommunikation aktivieren, erhalten Sie ohne
-    Mehrkosten einen zweiten Pfad für Taktsignale. Für das private Netzwerk genügt die interne Kommunikation,
-    weil kein Benutzer es erreicht.
+    Mehrkosten einen zweiten Pfad für Taktsignale. Das private Netzwerk sollte der internen Kommunikation
+    vorbehalten bleiben, weil kein Benutzer es erreicht.

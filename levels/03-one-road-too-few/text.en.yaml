@@ -53,8 +53,8 @@ objectives:
         - If the Cluster service is stopped on the surviving node, start the service and bring EVS1 online.
 lessons:
   - >-
-    With only one heartbeat network, the cluster cannot distinguish a cable failure from a node failure.
-    Quorum arbitration then forces a healthy node out of the cluster.
+    A second heartbeat network lets the cluster distinguish a cable failure from a node failure. Without it,
+    one loose cable would force a healthy node out of the cluster.
   - >-
     Enabling all communications on the public network provides a second heartbeat path at no extra cost.
-    The private network only needs internal communication, because no user can reach it.
+    The private network should stay internal only, because no user can reach it.

@@ -5,14 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Samstag, 7:00 Uhr. Die geplante nächtliche Stromabschaltung ist beendet, beide Knoten
-    sind aber noch ausgeschaltet. Es genügt nicht, die Knoten einzuschalten.
+    sind aber noch ausgeschaltet. Es genügt nicht, die Knoten einzuschalten. Eine Sicherung des
+    Quorumdatenträgers gibt es nicht.
   - >-
     Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb.
-    Unter Start > Verwaltung finden Sie auf jedem Knoten die Ereignisanzeige und die Dienste, in deren
-    Eigenschaften Sie Startparameter eingeben können.
+    Ereignisanzeige und Dienste finden Sie auf jedem Knoten unter „Start“ > „Verwaltung“. Startparameter geben
+    Sie in den Eigenschaften eines Dienstes ein.
   - >-
-    Hinweise: Eine Sicherung des Quorumdatenträgers gibt es nicht. Arbeiten Sie zügig, denn die 300 Benutzer
-    der Frühschicht warten bereits. Die Ausfallzeit wird ab Beginn des Levels erfasst.
+    Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
+    ab Beginn des Levels erfasst.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q, auf ARRAY1" }

@@ -5,15 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: It is 7:00 AM on Saturday. Power has been restored after a planned overnight outage, but both
-    nodes are still off. Turning
-    on the nodes will not be enough to start the cluster.
+    nodes are still off. Turning on the nodes will not be enough to start the cluster. There is no backup of
+    the quorum disk.
   - >-
-    Task: Restore mailbox access, and then make sure that the second node rejoins the cluster. On a node,
-    Start > Administrative Tools has Event Viewer, and Services, where a service’s properties accept start
-    parameters.
+    Task: Restore mailbox access, and then make sure that the second node rejoins the cluster. On each
+    node, Event Viewer and Services are under “Start” > “Administrative Tools”. You can enter start parameters
+    in a service's properties.
   - >-
-    Advice: There is no backup of the quorum disk. Work quickly, because the 300 users on the early shift are
-    already waiting. Downtime is counted from the start of the level.
+    Advice: Work quickly, because the 300 users on the early shift are already waiting. Downtime is counted
+    from the start of the level.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q, on ARRAY1" }

@@ -14,7 +14,7 @@ briefing:
   - >-
     Aufgabe: Erstellen Sie mit dem Coach in der Clusterverwaltung die MSDTC-Ressource und führen Sie
     Exchange-Setup auf NODE1 aus. Installieren Sie Exchange dann auf NODE2, oder bitten Sie eine Kollegin und
-    prüfen Sie das Ergebnis. Verschieben Sie zum Test die Cluster Group.
+    prüfen Sie das Ergebnis. Verschieben Sie zum Test die Cluster Group auf NODE1.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
   - { label: MSDTC, value: "In der Cluster Group, abhängig von Cluster Name und Disk Q:" }
@@ -95,7 +95,8 @@ objectives:
 lessons:
   - >-
     Eine Gruppe wechselt als Einheit den Knoten. Dort starten ihre Ressourcen in der Reihenfolge ihrer
-    Abhängigkeiten.
+    Abhängigkeiten. MSDTC wartet zum Beispiel auf seinen Netzwerknamen und seinen Datenträger.
   - >-
-    Im Cluster kopiert Setup nur die Programmdateien. Einen Mailserver erhalten die Benutzer erst, wenn Sie in
-    der nächsten Übung einen virtuellen Exchange-Server erstellen.
+    Im Cluster kopiert Setup die Programmdateien und registriert die Exchange-Ressourcentypen. Einen
+    Mailserver erhalten die Benutzer erst, wenn Sie in der nächsten Übung einen virtuellen Exchange-Server
+    erstellen.

@@ -12,7 +12,7 @@ briefing:
   - >-
     Task: With the coach, create the MSDTC resource in Cluster Administrator and run Exchange Setup on NODE1.
     Then install Exchange on NODE2, or ask a colleague and check the result. As a test, move the Cluster
-    Group.
+    Group to NODE1.
 plan:
   - { label: Cluster, value: "MAILCLUS, {plan:MAILCLUS.address}" }
   - { label: MSDTC, value: "In the Cluster Group, depends on Cluster Name and Disk Q:" }
@@ -74,7 +74,9 @@ objectives:
       - Only a deliberate move counts. If the group is on NODE1 after a failure, move it to NODE2 and back.
       - In Cluster Administrator, right-click Cluster Group and select “Move Group” > NODE1.
 lessons:
-  - A group moves as a unit, and its resources start in dependency order on the new node.
   - >-
-    In a cluster, Setup only copies the program files. Users have no mail server until you create an Exchange
-    Virtual Server in the next lab.
+    A group moves as a unit, and its resources start in dependency order on the new node. For example, MSDTC
+    waits for its network name and disk.
+  - >-
+    In a cluster, Setup copies the program files and registers the Exchange resource types. Users have no mail
+    server until you create an Exchange Virtual Server in the next lab.
