@@ -28,7 +28,9 @@ objectives:
   ring:
     title: Failoverring für alle vier Gruppen konfigurieren
     hints:
-      - Prüfen Sie, ob für jede Gruppe eine Failoverreihenfolge festgelegt ist.
+      - >-
+        Prüfen Sie die Failoverreihenfolge jeder Gruppe. Wohin würde die Gruppe wechseln, wenn auch der
+        nächste Knoten ausgefallen wäre?
       - >-
         Die Liste der bevorzugten Besitzer bestimmt die Failoverreihenfolge einer Gruppe. Nicht aufgeführte
         Knoten werden am Ende eingereiht.
@@ -124,7 +126,3 @@ lessons:
   - >-
     In einem Failoverring lässt sich die Kapazität für einen einzelnen Ausfall leicht planen. Fällt vor der
     Reparatur ein zweiter Knoten aus, muss ein Knoten unter Umständen drei Gruppen ausführen.
-  - >-
-    Ohne bevorzugte Besitzer verteilt der Cluster die Gruppen eines ausgefallenen Knotens zufällig. Auch die
-    zufällige Verteilung kann eine sinnvolle Failoverstrategie sein, sofern Sie sich bewusst dafür
-    entscheiden.

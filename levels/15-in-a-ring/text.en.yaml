@@ -26,7 +26,8 @@ objectives:
   ring:
     title: Configure all four groups to fail over in a ring
     hints:
-      - Check whether a failover order is configured for each group.
+      - >-
+        Check the failover order of each group. Where would the group go if the next node were also down?
       - >-
         A group's preferred owners list defines its failover order. Unlisted nodes have a lower priority than
         listed nodes.
@@ -107,6 +108,3 @@ lessons:
   - >-
     A failover ring makes it easy to plan capacity for a single failure. If a second node fails before the
     first is repaired, one node might have to host three groups.
-  - >-
-    Without preferred owners, the cluster distributes a failed node's groups at random. Random failover is a
-    valid strategy, but it should be a deliberate design decision.

@@ -9,12 +9,12 @@ briefing:
     NODE2. Ein Knoten kann jedoch nur vier Speichergruppen bereitstellen. Nach einem Failover hätten rund 100
     Benutzer keinen Postfachzugriff, obwohl beide virtuellen Server online wären.
   - >-
-    Aufgabe: Schaffen Sie genügend Kapazität, damit für jeden der beiden virtuellen Server ein Failover
-    möglich ist. NODE3 ist eingebaut und verkabelt, gehört aber noch nicht zum Cluster. Auch Exchange ist dort
-    noch nicht installiert.
+    Aufgabe: Schaffen Sie genügend Kapazität für ein Failover, und sorgen Sie dafür, dass jeder der beiden
+    virtuellen Server direkt auf einen passiven Knoten wechselt. NODE3 ist eingebaut und verkabelt, gehört
+    aber noch nicht zum Cluster. Auch Exchange ist dort noch nicht installiert.
   - >-
-    Hinweise: Vor jedem Ausfall muss ein passiver Knoten bereitstehen, auf den beide virtuellen Server direkt
-    wechseln. Am Vormittag fällt NODE1 aus. Gegen Mittag fällt auch der Knoten aus, auf dem EVS2 läuft.
+    Hinweise: Am Vormittag fällt NODE1 aus, gegen Mittag der Knoten, auf dem EVS2 läuft. Vor jedem Ausfall
+    muss ein passiver Knoten bereitstehen.
   - >-
     Tools: Sie benötigen die Clusterverwaltung, Exchange-Setup und die Eingabeaufforderung.
 plan:
@@ -50,11 +50,11 @@ objectives:
     title: Ausfall von NODE1 überstehen
     hints:
       - >-
-        In einem Cluster mit drei Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Welcher
-        Knoten kann EVS1 übernehmen?
+        In einem Cluster mit drei Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Verhindert
+        eine Einstellung, dass EVS1 zuerst auf NODE2 wechselt?
       - >-
-        Ohne Antiaffinität versucht es der Cluster möglicherweise zuerst auf NODE2, was den Ausfall
-        verlängert.
+        Weisen Sie beiden Gruppen vor dem Ausfall von NODE1 dieselbe Antiaffinitätsklasse zu. Andernfalls
+        versucht es der Cluster möglicherweise zuerst auf NODE2, was den Ausfall verlängert.
       - - Wählen Sie in der oberen Leiste „Zur nächsten Warnung vorspulen“.
         - >-
           Falls EVS1 auf NODE2 nicht startet, verschiebt der Cluster die Gruppe nach einigen Versuchen
@@ -95,8 +95,9 @@ lessons:
     In einem Aktiv/Aktiv-Cluster muss jeder Knoten die gesamte Last allein bewältigen können. Prüfen Sie
     zuerst die Gesamtzahl der Speichergruppen.
   - >-
-    Ein virtueller Server kann online sein, obwohl ein Teil seiner Postfächer nicht verfügbar ist. Prüfen Sie
-    neben dem Gruppenstatus auch die Postfachspeicher und das Ereignisprotokoll.
+    Bei drei Knoten und zwei virtuellen Servern kann jeder Knoten der passive sein. Weisen Sie beiden Gruppen
+    dieselbe Antiaffinitätsklasse zu, damit sie direkt auf den freien Knoten wechseln.
   - >-
-    Bei drei Knoten und zwei virtuellen Servern dient ein passiver Knoten als Reserve für die beiden aktiven.
-    Jeder der drei Knoten kann diese Rolle übernehmen.
+    Wird auf einem Knoten die Höchstzahl der Speichergruppen überschritten, kann ein virtueller Server online
+    sein, obwohl ein Teil seiner Postfächer nicht verfügbar ist. Prüfen Sie neben dem Gruppenstatus auch die
+    Postfachspeicher und das Ereignisprotokoll.

@@ -9,11 +9,12 @@ briefing:
     storage groups. After a failover, about 100 users would have no mailbox access, even though both virtual
     servers would be online.
   - >-
-    Task: Provide enough capacity for either virtual server to fail over. NODE3 is racked and cabled, but it
-    has not joined the cluster and does not have Exchange installed.
+    Task: Provide enough capacity for either virtual server to fail over, and make sure that each one fails
+    over directly to a passive node. NODE3 is racked and cabled, but it has not joined the cluster and does
+    not have Exchange installed.
   - >-
-    Advice: A passive node must be available before each failure, and both virtual servers must fail over
-    directly to it. NODE1 will fail this morning, and the node that hosts EVS2 will fail around lunchtime.
+    Advice: NODE1 will fail this morning, and the node that hosts EVS2 will fail around lunchtime. A passive
+    node must be available before each failure.
   - >-
     Tools: You need Cluster Administrator, Exchange Setup, and a command prompt.
 plan:
@@ -45,9 +46,11 @@ objectives:
     title: Survive the failure of NODE1
     hints:
       - >-
-        In a three-node cluster, each node can host only one Exchange Virtual Server. Which node is available
-        to take over EVS1?
-      - Without anti-affinity, the cluster might try NODE2 first, which prolongs the outage.
+        In a three-node cluster, each node can host only one Exchange Virtual Server. Does any setting keep
+        EVS1 from trying NODE2 first?
+      - >-
+        Give both groups the same anti-affinity class before NODE1 fails. Otherwise, the cluster might try
+        NODE2 first, which prolongs the outage.
       - - Select “Skip to the next alert” in the top bar.
         - >-
           If EVS1 fails to start on NODE2, the cluster moves the group to NODE3 automatically after a few
@@ -84,8 +87,8 @@ lessons:
     In an active/active cluster, each node must be able to run the combined workload. Start by checking the
     total number of storage groups.
   - >-
-    A virtual server can be online while some of its mailboxes are unavailable. Check the stores and the event
-    log in addition to the group state.
+    With three nodes and two virtual servers, any node can be the passive node. Give both groups the same
+    anti-affinity class so that each fails over directly to the node that is free.
   - >-
-    With three nodes and two virtual servers, one passive node provides failover capacity for both active
-    nodes. Any of the three nodes can be the passive node.
+    If a node exceeds the storage group limit, a virtual server can be online while some of its mailboxes are
+    unavailable. Check the stores and the event log in addition to the group state.

@@ -33,14 +33,15 @@ objectives:
         Vergleichen Sie die Eigenschaften der sechs Gruppen. Auf welchen Knoten würde die jeweilige Gruppe bei
         einem Failover wechseln?
       - >-
-        Alle sechs Gruppen haben dieselben bevorzugten Besitzer. Wenn die Liste leer ist, wählt der Cluster
-        bei einem Knotenausfall das Ziel zufällig aus.
+        Der Cluster wählt das Ziel nur dann zufällig, wenn die Gruppe keine bevorzugten Besitzer hat. Infrage
+        kommen nur Knoten, die mögliche Besitzer aller Ressourcen der Gruppe sind. Prüfen Sie daher beide
+        Listen.
       - - >-
           Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe. Klicken Sie auf der
           Registerkarte „Allgemein“ auf „Ändern“ und entfernen Sie alle bevorzugten Besitzer.
         - >-
-          Tragen Sie bei jeder Ressource alle vier Knoten als mögliche Besitzer ein. Bei zwei Ressourcen sind
-          nur NODE1 und NODE2 aufgeführt.
+          Öffnen Sie die Eigenschaften von Disk S in der Gruppe EVS1 und von PAYROLL Service. Fügen Sie bei
+          beiden Ressourcen NODE3 und NODE4 als mögliche Besitzer hinzu.
   first:
     title: Ausfall von NODE1 überstehen
     hints:
@@ -90,8 +91,9 @@ objectives:
         - Verschieben Sie die Gruppe PAYROLL auf einen dieser Knoten und schalten Sie sie online.
 lessons:
   - >-
-    Bei einem Knotenausfall wechselt jede Gruppe ohne bevorzugte Besitzer auf einen zufällig gewählten
-    Knoten. Bei vielen kleinen Gruppen wird die Last dadurch ebenso gut verteilt wie durch manuelle Planung.
+    Bei einem Knotenausfall wechselt jede Gruppe ohne bevorzugte Besitzer auf einen zufällig gewählten Knoten.
+    So verteilen sich viele kleine Gruppen, ohne dass Sie Listen pflegen müssen. Eine gleichmäßige Last ist
+    jedoch nicht garantiert.
   - >-
     Wenn alle Gruppen dieselbe Liste bevorzugter Besitzer haben, muss ein einziger Knoten die gesamte Last
     übernehmen.
@@ -99,4 +101,3 @@ lessons:
     Die Zufallsauswahl berücksichtigt nur mögliche Besitzer. Eine unvollständige Besitzerliste bei einer
     einzigen Ressource kann daher das Failover der gesamten Gruppe verhindern. Prüfen Sie nach einer
     Clustererweiterung die möglichen Besitzer aller Ressourcen.
-  - Die Listen bevorzugter Besitzer werden beim Hinzufügen von Knoten nicht automatisch angepasst.

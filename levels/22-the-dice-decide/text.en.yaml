@@ -27,12 +27,14 @@ objectives:
     hints:
       - Compare the properties of the six groups. Which node would each group fail over to?
       - >-
-        All six groups have the same preferred owners. If a group has no preferred owners and its node
-        fails, the cluster selects a new node at random.
+        The cluster selects a node at random only for a group that has no preferred owners. It considers only
+        the nodes that are possible owners of every resource in the group, so check both lists.
       - - >-
           In Cluster Administrator, open the properties of each group. On the “General” tab, select “Modify”
           and remove all preferred owners.
-        - Make all four nodes possible owners of every resource. Two resources list only NODE1 and NODE2.
+        - >-
+          Open the properties of Disk S in the EVS1 group and of PAYROLL Service. Add NODE3 and NODE4 as
+          possible owners of both resources.
   first:
     title: Survive the failure of NODE1
     hints:
@@ -71,11 +73,11 @@ objectives:
         - Move the PAYROLL group to one of those nodes and bring it online.
 lessons:
   - >-
-    When a node fails, each of its groups without preferred owners fails over to a randomly selected node. If
-    there are many small groups, random failover balances the load as effectively as manual planning.
+    When a node fails, each of its groups without preferred owners fails over to a randomly selected node.
+    Random failover spreads many small groups without any lists to maintain, but it does not guarantee an even
+    load.
   - If every group has the same preferred owners list, the entire load fails over to a single node.
   - >-
     Random failover considers only possible owners. An incomplete possible owners list on one resource can
     therefore prevent the entire group from failing over. After you add nodes, review the possible owners of
     every resource.
-  - Preferred owners lists are not updated automatically when you add nodes.

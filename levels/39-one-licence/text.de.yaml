@@ -110,6 +110,6 @@ lessons:
     EVS2 nicht regelmäßig gewartet. Auch die Wartung von EVS1 entfällt, wenn die Gruppe zur geplanten Zeit auf
     NODE2 läuft.
   - >-
-    Der Knotenausfall verursachte wenige Minuten Ausfallzeit, die Wartung dagegen mehrere Stunden. Ob eine
-    intakte Datenbank eine monatliche Offlinewartung benötigt, war schon zu Zeiten von Exchange Server 2003
-    umstritten.
+    Der Knotenausfall verursachte wenige Minuten Ausfallzeit, die Wartung dagegen mehrere Stunden. Exchange
+    führt jede Nacht eine Onlinedefragmentierung durch. Eine intakte Datenbank benötigt daher normalerweise
+    keine regelmäßige Offlinewartung.

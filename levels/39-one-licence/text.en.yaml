@@ -98,5 +98,6 @@ lessons:
     Jobs and schedules do not fail over. Because you have only one license, EVS2 receives no scheduled
     maintenance. EVS1 is also skipped if it is running on NODE2 at the scheduled time.
   - >-
-    The node failure caused a few minutes of downtime, whereas maintenance caused several hours.
-    Administrators have long disagreed about whether a healthy store needs monthly offline maintenance.
+    The node failure caused a few minutes of downtime, whereas maintenance caused several hours. Exchange
+    defragments its stores online every night, so a healthy store does not normally need regular offline
+    maintenance.

@@ -20,8 +20,8 @@ objectives:
     title: Einen Entwurf einreichen, der die Anforderungen erfüllt
     hints:
       - >-
-        Jeder Knoten braucht einen Server und zwei Lizenzen. Vergleichen Sie, was ein weiterer Knoten bringt
-        und was Sie für dasselbe Geld an anderer Stelle erreichen.
+        Jeder Knoten braucht einen Server und zwei Lizenzen. Testen Sie den Entwurf, bevor Sie einen weiteren
+        Knoten kaufen, und prüfen Sie, ob er gegen die Ausfälle am Anfang der Liste helfen würde.
       - >-
         Sobald Stromversorgung und Netzwerke redundant sind, verursacht der gemeinsame Speicher den größten
         Teil der restlichen Ausfallzeit. Von welchem Datenträger hängen alle virtuellen Server ab, und braucht

@@ -19,8 +19,8 @@ objectives:
     title: Submit a design that meets the brief
     hints:
       - >-
-        Each node needs a server and two licenses. Compare what an additional node achieves with what the same
-        money buys elsewhere.
+        Each node needs a server and two licenses. Before you add a node, run the failure test and check
+        whether another node would prevent the failures at the top of the list.
       - >-
         Once power and networks are redundant, the shared storage causes most of the remaining downtime. Which
         disk does every virtual server depend on, and does the cluster need it?

@@ -19,8 +19,8 @@ objectives:
     title: Einen Entwurf einreichen, der die Anforderungen erfüllt
     hints:
       - >-
-        Die Ausfallraten unterscheiden sich von denen anderer Kunden. Lesen Sie sie unter „Teile“ nach, bevor
-        Sie etwas kaufen.
+        Verfolgen Sie den Weg vom Browser zum Postfach. Welche Teile sind nicht redundant? Prüfen Sie deren
+        Ausfallraten unter „Teile“, denn einige weichen von denen anderer Kunden ab.
       - >-
         Ein Browser braucht einen Front-End-Server, einen Switch, einen Domänencontroller und einen
         Postfachserver. Zwei gleichartige Geräte helfen nicht, wenn beide vom selben Switch abhängen.
@@ -43,5 +43,5 @@ lessons:
     der Kosten eines Clusterknotens. Ein einzelner Front-End-Server würde den Nutzen des Clusters weitgehend
     aufheben.
   - >-
-    Der richtige Entwurf hängt vom Standort ab. Bei zuverlässiger Stromversorgung bringt eine große USV
-    weniger Verfügbarkeit als ein zweiter Switch.
+    Der richtige Entwurf hängt vom Standort ab. Ist die Stromversorgung zuverlässig, der Uplink aber nicht,
+    vermeidet ein zweiter Switch oder ein Core-Switch mehr Ausfallzeit als eine große USV.

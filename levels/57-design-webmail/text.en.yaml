@@ -18,8 +18,8 @@ objectives:
     title: Submit a design that meets the brief
     hints:
       - >-
-        The failure rates differ from those of other customers. Read them under “Parts” before you buy
-        anything.
+        Follow the path from a browser to a mailbox. Which parts are not redundant? Check their failure rates
+        under “Parts”, because some differ from those of other customers.
       - >-
         A browser needs a front-end server, a switch, a domain controller and a mailbox server. Two of a kind
         do not help if both depend on the same switch.
@@ -37,5 +37,5 @@ lessons:
     Front-end servers hold no data, so Network Load Balancing protects them at a fraction of the cost of a
     cluster node. A single front-end server would undo most of what the cluster achieves.
   - >-
-    The right design depends on the site. Where the power is reliable, a large UPS buys less availability than
-    a second switch does.
+    The right design depends on the site. Where the power is reliable and the uplinks are not, a second switch
+    or a core switch prevents more downtime than a large UPS does.
