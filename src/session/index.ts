@@ -31,6 +31,7 @@ export {
 } from './challenge/evaluate-design.ts';
 export { listPowerLoads, type PowerLoad } from './challenge/power-loads.ts';
 export { listKnownDesigns, listReferenceDesigns } from './challenge/reference-designs.ts';
+export { refitDesign } from './challenge/refit-design.ts';
 export {
   awardDesignMedal,
   findBestAttempt,

@@ -1,6 +1,7 @@
 import { type LevelIndexEntry, levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
+import { refitDesign } from '#session';
 import { useServices } from '../../platform/services.ts';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
@@ -30,11 +31,14 @@ export function PreviousDesignOffer({ bench: { session } }: { readonly bench: Wo
     const sources = base === undefined ? [level] : [level, { id: base.id, hash: '' }];
     const lists = await Promise.all(sources.map((source) => listSubmittedDesigns(storage, source)));
     return sources.flatMap(({ id }, index) =>
-      (lists[index] ?? []).map((design) => ({ id, command: { type: 'loadDesign', design } as const })),
+      (lists[index] ?? []).map((stored) => {
+        const design = id === level.id ? stored : refitDesign(session.frame().world, stored);
+        return { id, command: { type: 'loadDesign', design } as const };
+      }),
     );
   }, level.hash);
   if (!offers || session.deeds().length > 0) return null;
-  // The rules can have changed since then, and another customer has other racks.
+  // The rules can have changed since then, and another customer can have less room.
   const offer = offers.find((one) => session.query(one.command).ok);
   if (offer === undefined) return null;
   const load = () => {
