@@ -42,7 +42,7 @@ objectives:
       disks: Gemeinsame Datenträger formatieren
       account: Clusterdienstkonto erstellen
       first-node: Cluster auf dem ersten Knoten erstellen
-      addresses: IP-Adressen des zweiten Knotens festlegen
+      addresses: IP-Adressen beider Knoten festlegen
       second-node: Zweiten Knoten hinzufügen
     hints:
       - >-

@@ -41,7 +41,7 @@ objectives:
       disks: Format the shared disks
       account: Create the Cluster service account
       first-node: Create the cluster on the first node
-      addresses: Set both IP addresses on the second node
+      addresses: Set the IP addresses on both nodes
       second-node: Add the second node
     hints:
       - >-

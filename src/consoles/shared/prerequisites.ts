@@ -94,7 +94,8 @@ export function toPrerequisiteResults(
   const error = { id: failed, status: 'error' as const, reason: result.reason, params: result.params };
   const others = shown.filter((id) => id !== failed);
   const skipped = others.map((id) => ({ id, status: 'notChecked' as const, reason: null, params: {} }));
-  return inOrder([error, ...skipped]);
+  // The error comes first, so that its explanation is in view.
+  return [error, ...inOrder(skipped)];
 }
 
 /** Maps a reason code to its prerequisite check. */

@@ -122,11 +122,12 @@ export function listDiskPreparationProgress(world: World): readonly ConditionIte
 
 /**
  * Whether the Cluster service could have an account: one other than the built-in Administrator has been
- * created, or a cluster already exists (F-26). The account's rights are not checked.
+ * created and does not have to change its password, or a cluster already exists (F-26). The account's rights are
+ * not checked.
  */
 export function hasServiceAccountCandidate(world: World): boolean {
   return (
     listClusterNodes(world).length > 0 ||
-    rows(world, 'account').some((account) => !isBuiltInAdministrator(account))
+    rows(world, 'account').some((account) => !isBuiltInAdministrator(account) && !account.mustChangePassword)
   );
 }

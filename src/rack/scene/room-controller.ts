@@ -160,9 +160,11 @@ export class RoomController {
     const hit =
       (hud.cart && hitTestCart(hud.cart, toCss(at))) ??
       hitTest(layout, x, y, reachMm, canDragParts ? REACH_ON_PARTS : reachMm);
-    const canBeLoosePlug = !isHoldingCable && ['background', 'device'].includes(hit.kind);
+    // A loose plug hangs in front of the ports below it, but only a direct hit takes precedence over them.
+    const plugReach = hit.kind === 'port' ? 0 : reachMm;
+    const canBeLoosePlug = !isHoldingCable && ['background', 'device', 'port'].includes(hit.kind);
     return (
-      (canBeLoosePlug ? hitTestLoosePlugs(layout, viewModel.looseCables ?? [], { x, y }, reachMm) : null) ??
+      (canBeLoosePlug ? hitTestLoosePlugs(layout, viewModel.looseCables ?? [], { x, y }, plugReach) : null) ??
       hit
     );
   }

@@ -19,7 +19,7 @@ import type { CounterfactualProgress } from './compute-counterfactuals.ts';
 import type { Mistake } from './counterfactual-types.ts';
 import { USER_MINUTE } from './counterfactual-types.ts';
 import { type LogEntry, type OmissionReplay, replayWithout } from './replay-without.ts';
-import { directLoss, listOwnActions, listSuspectActions } from './suspect-actions.ts';
+import { directLoss, isRepairCall, listOwnActions, listSuspectActions } from './suspect-actions.ts';
 import { WorkBudget } from './work-budget.ts';
 
 /**
@@ -139,6 +139,7 @@ class MistakeSearch {
     const all = [...mistakes];
     for (const { seq, ...weakness } of this.session.report().assessment?.weaknesses ?? []) {
       const costless = this.toCostlessMistake(seq);
+      if (isRepairCall(costless)) continue;
       const index = all.findIndex(({ command }) => command === costless.command);
       const mistake = all[index] ?? costless;
       all[index < 0 ? all.length : index] = {

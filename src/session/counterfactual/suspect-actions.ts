@@ -36,6 +36,10 @@ export function listOwnActions(session: Session): readonly LogEntry[] {
   );
 }
 
+/** A technician's repair can leave work for the trainee, such as a new backup. The call is not the mistake. */
+export const isRepairCall = ({ command }: Pick<LogEntry, 'command'>): boolean =>
+  command.type === 'callTechnician';
+
 /** Removes the actions that the reference solution also performs. */
 function withoutReferenceSteps(session: Session, actions: readonly LogEntry[]): readonly LogEntry[] {
   const steps = getReferenceRun(session)?.commands.map((command) => ({ command })) ?? [];

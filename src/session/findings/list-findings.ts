@@ -2,6 +2,7 @@ import { getMedalLimits, type ScoreReport } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { getLevelActivity } from '../activities.ts';
 import { listMailLossCauses } from '../counterfactual/database-actions.ts';
+import { isRepairCall } from '../counterfactual/suspect-actions.ts';
 import { findLogEntry } from '../recorded-run.ts';
 import type { Session } from '../session-types.ts';
 import { createFinding } from './create-finding.ts';
@@ -29,9 +30,10 @@ function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): r
 }
 
 const listWeaknesses = (session: Session, { assessment }: ScoreReport): readonly Finding[] =>
-  (assessment?.weaknesses ?? []).map(({ seq, ...weakness }) =>
-    createFinding({ kind: 'weakness', weakness }, findLogEntry(session, seq)),
-  );
+  (assessment?.weaknesses ?? []).map(({ seq, ...weakness }) => {
+    const entry = findLogEntry(session, seq);
+    return createFinding({ kind: 'weakness', weakness }, entry && isRepairCall(entry) ? undefined : entry);
+  });
 
 const listDiagnosis = ({ diagnosis }: ScoreReport): readonly Finding[] =>
   diagnosis === undefined || diagnosis.grade === 'correct'

@@ -9,7 +9,15 @@ import {
   type MissingPartCode,
 } from '#domain/selectors';
 import { canPlanHelp } from '../help/availability.ts';
-import { findDueTime, listRoutes, matchSteps, type RunStep, resolveStep } from '../help/open-steps.ts';
+import {
+  findDueTime,
+  isStepDone,
+  listRoutes,
+  matchSteps,
+  type RunStep,
+  resolveStep,
+} from '../help/open-steps.ts';
+import { findUnusedQuorumDisk } from '../help/resource-steps.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import { findLogEntry } from '../recorded-run.ts';
 import {
@@ -153,8 +161,14 @@ export function listMissedSteps(session: Session): readonly Finding[] {
   const steps = canPlanHelp(session) ? matchSteps(session) : [];
   const late = findLateStep(world, steps);
   if (late !== undefined) return [late];
-  const skipped = steps.find(({ given }) => given === undefined);
-  return skipped ? [createFinding({ kind: 'slowRecovery', step: resolveStep(world, skipped) })] : [];
+  const [resource] = steps.flatMap(({ command }) => findUnusedQuorumDisk(world, command) ?? []);
+  // The trainee may have reached a step's result in another way.
+  const skipped = steps.find((step) => step.given === undefined && !isStepDone(world, step, steps));
+  const step =
+    resource === undefined
+      ? skipped && resolveStep(world, skipped)
+      : ({ type: 'setQuorum', resource } as const);
+  return step ? [createFinding({ kind: 'slowRecovery', step })] : [];
 }
 
 /** Lists the required causes of a case that are open, those that were never fixed first. */

@@ -12,6 +12,7 @@ import {
   listDevicePorts,
   rows,
 } from '#domain/selectors';
+import { findStoreTarget } from '../repairs/restore-service.ts';
 
 /** Adapts a reference command to the free ports, and to the names and passwords that the trainee chose. */
 export function adaptCommand(world: World, template: Command, names: ReadonlyMap<string, string>): Command {
@@ -28,13 +29,14 @@ export function adaptCommand(world: World, template: Command, names: ReadonlyMap
   return evs === undefined ? command : ({ ...command, node: getHostName(world, evs) } as Command);
 }
 
-/** The fields that refer to an existing group, resource or account. */
-const REFERENCES = ['group', 'resource', 'dependsOn', 'account'];
+/** The fields that refer to an existing group, resource, account or store. */
+const REFERENCES = ['group', 'resource', 'dependsOn', 'account', 'store', 'toStore'];
 
 function withOwnNames(world: World, command: Command, names: ReadonlyMap<string, string>): Command {
   const exists = (name: string) =>
+    findStoreTarget(world, name) !== undefined ||
     (findGroupByName(world, name) ?? findResourceByName(world, name) ?? findAccountByName(world, name)) !==
-    undefined;
+      undefined;
   const rename = (name: string): string => {
     const own = names.get(name);
     return own !== undefined && exists(own) && !exists(name) ? own : name;

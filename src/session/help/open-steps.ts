@@ -68,9 +68,14 @@ export function isStepDone(world: World, step: RunStep, steps: readonly RunStep[
   return step.expects !== undefined && hasResult(world, command, before) === step.expects;
 }
 
-/** Returns the names that the trainee has given to the groups, resources and accounts of the solution. */
+/** Returns the names that the trainee has given to the groups, resources, accounts and stores of the solution. */
 export function listOwnNames(steps: readonly RunStep[]): ReadonlyMap<string, string> {
-  const fields = { createGroup: 'group', createResource: 'resource', createUser: 'name' } as const;
+  const fields = {
+    createGroup: 'group',
+    createResource: 'resource',
+    createUser: 'name',
+    createMailboxStore: 'store',
+  } as const;
   return new Map(
     steps.flatMap(({ command, given }) => {
       const field: string | undefined = Reflect.get(fields, command.type);

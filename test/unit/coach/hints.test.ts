@@ -125,6 +125,19 @@ describe('a way other than the solution’s', () => {
     expect(listAdvice(session, 'silver').toSorted()).toEqual(['setNlbMode', 'setNlbPortRules']);
   });
 
+  it('is continued with the name that the trainee has given to a store', () => {
+    const session = createSession({
+      level: getBuiltInLevel('45-corrupt-database'),
+      seed: findSeedWithVariant(getBuiltInLevel('45-corrupt-database'), 'bad-page'),
+    });
+    const creation = listSolution(session).find(({ type }) => type === 'createMailboxStore');
+    wait(session, minutes(2));
+    submitAll(session, [{ ...creation, store: 'New Store' } as Command]);
+    const advice = listAdvice(session);
+    expect(advice).toContain('moveMailboxes');
+    expect(advice.filter((one) => one === 'restoreStore' || one === 'createMailboxStore')).toEqual([]);
+  });
+
   it('is accepted if it has met the objective', () => {
     const eviction = start('25-the-one-that-stays');
     submitAll(eviction, [{ type: 'stopClusterService', node: 'NODE2' }]);

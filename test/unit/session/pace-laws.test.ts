@@ -43,7 +43,7 @@ describe('the automatic pace', () => {
     expect(statusOf(run)).toEqual(['paused', 'idle']);
     run.session.submit({ type: 'restartComputer', node: node.name });
     expect(statusOf(run)).toEqual([60, 'automatic']);
-    expect(label(run)).toBe(`Skip while ${node.name} tries to join`);
+    expect(label(run)).toBe('Skip while the Cluster service starts');
     settle(run);
     expect(statusOf(run)).toEqual(['paused', 'idle']);
     expect(nodeState(run.world(), node.id)).toBe('Up');
@@ -198,7 +198,7 @@ describe('what a skip has already reported (T6)', () => {
     const run = blockNode(createTemplateSession('active-passive'));
     run.session.advanceTo(minutes(20));
     run.session.submit({ type: 'healFault', ...firewall }, 'instructor');
-    expect([run.pacer.pace(), label(run)]).toEqual([1, 'Skip while NODE2 tries to join']);
+    expect([run.pacer.pace(), label(run)]).toEqual([1, 'Skip while the Cluster service starts']);
   });
 
   it('takes one press until two failovers have ended', () => {

@@ -101,7 +101,11 @@ function describeFix(fix: Fix, { nameCause }: JudgedRun): string {
 export function FixesCard({ run, fixes }: { readonly run: JudgedRun; readonly fixes: readonly Fix[] }) {
   const { t } = useTranslation('debrief');
   const [first] = fixes;
-  const lines = [...new Set(fixes.map((fix) => describeFix(fix, run)))];
+  const names = fixes.map((fix) => describeFix(fix, run));
+  const lines = [...new Set(names)].map((name) => {
+    const count = names.filter((other) => other === name).length;
+    return count > 1 ? `${name} × ${count}` : name;
+  });
   if (first === undefined) return null;
   const actions = first.kind === 'cause' ? first.actions.map((one) => describeCommand(one, translate)) : [];
   const locate = (world: World) =>

@@ -163,7 +163,10 @@ function OutageBand(props: {
       <path d={draw(own)} className="timeline-outage" />
       <path d={draw(reference)} className="timeline-reference" />
       <text x={6} y={top - 5} className="timeline-users">
-        {t(isWeighted ? 'timeline.weightedScale' : 'timeline.scale', { users: formatNumber(maxUsers, 0) })}
+        {t(isWeighted ? 'timeline.weightedScale' : 'timeline.scale', {
+          users: formatNumber(maxUsers, 0),
+          count: maxUsers,
+        })}
       </text>
     </g>
   );

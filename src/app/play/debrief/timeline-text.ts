@@ -21,6 +21,6 @@ export function describeOutages(periods: readonly Outage[], hasUsers: boolean): 
   return t('debrief:timeline.outages', {
     count: periods.filter(({ fromMs }, index) => fromMs !== periods[index - 1]?.toMs).length,
     duration,
-    users: formatNumber(users),
+    users: t('debrief:timeline.scale', { count: users, users: formatNumber(users) }),
   });
 }

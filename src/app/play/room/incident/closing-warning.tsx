@@ -14,10 +14,11 @@ export function ClosingWarning({ game, world }: { readonly game: Game; readonly 
   const risks = explainRisks(game.session, world, listOpenRisks(game.session, world));
   const warnings = [
     ...(!isCutOff && listUndoneObjectiveIds(world).length > 0 ? [t('wrapUp.undone')] : []),
-    ...(weaknesses > 0 ? [t('debrief:handover.count', { count: weaknesses })] : []),
     ...(risks.length > 0
       ? [t('room:risks.remaining', { risks: [...new Set(risks.map(formatRisk))].join(', ') })]
       : []),
+    // These come last, so that the risks do not read as their names.
+    ...(weaknesses > 0 ? [t('debrief:handover.count', { count: weaknesses })] : []),
   ];
   if (users === 0 && warnings.length === 0) return null;
   return (
