@@ -20,7 +20,7 @@ const COMMAND =
   /\b(?:cluster(?: \S+)? (?:res(?:ource)?|group|node|net(?:work)?)(?: "[^"]*"| \S+)?|[\w.]+)(?: \/\S+)+/g;
 
 // A term does not start or end inside a word, a path, a file name or a host name.
-const WORD_START = String.raw`(?<![\p{L}\d\u00ad\\/.@_])(?<!\p{Lu}{2}-(?=\p{Lu}+\d))`;
+const WORD_START = String.raw`(?<![\p{L}\d\u00ad\\/.@_])`;
 const WORD_END = String.raw`(?![\p{L}\d\u00ad\\@_=]|\.\p{L})`;
 
 const matchers = new WeakMap<Glossary, Matcher>();
