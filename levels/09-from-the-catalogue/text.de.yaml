@@ -156,20 +156,14 @@ objectives:
         - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
 lessons:
   - >-
-    SCSI-Controller verwenden ab Werk die ID 7. Haben zwei Controller an einem Bus dieselbe ID, kann keiner
-    auf die Datenträger zugreifen. Der Cluster verliert dann das Quorum, sobald Sie den zweiten Knoten
-    einschalten.
+    Die Standard Edition von Windows Server 2003 enthält keinen Clusterdienst. Clusterhardware wird als
+    Gesamtlösung zertifiziert. Eine funktionierende Kombination von Einzelkomponenten ist nicht automatisch
+    eine unterstützte Konfiguration.
   - >-
-    Ein paralleler SCSI-Bus muss an beiden Enden terminiert sein. Weitere Terminierungen sind nicht zulässig.
-    Ein solcher Bus unterstützt nur zwei Knoten. Für größere Cluster eignet sich Fibre Channel mit Switch.
-  - >-
-    Ein Fibre-Channel-Hub verbindet alle Geräte zu einer Schleife (Arbitrated Loop). Auch diese Topologie ist
-    auf zwei Knoten beschränkt. Wird ein Gerät hinzugefügt oder entfernt, sind alle Zugriffe unterbrochen, bis
-    die Schleife neu initialisiert ist.
+    Ein paralleler SCSI-Bus unterstützt nur zwei Knoten und muss genau an seinen beiden Enden terminiert sein.
+    Controller verwenden ab Werk die ID 7. Haben zwei Controller an einem Bus dieselbe ID, kann keiner auf die
+    Datenträger zugreifen.
   - >-
     Ein iSCSI-Speichersystem wird über das Netzwerk angebunden und unterstützt bis zu acht Knoten. Ein Server
     kann nur auf die Datenträger zugreifen, solange sein iSCSI-Initiator angemeldet ist. Damit die Verbindung
     nach einem Neustart automatisch wiederhergestellt wird, konfigurieren Sie ein beständiges Ziel.
-  - >-
-    Clusterhardware wird als Gesamtlösung zertifiziert. Eine funktionierende Kombination von Einzelkomponenten
-    ist nicht automatisch eine unterstützte Konfiguration.

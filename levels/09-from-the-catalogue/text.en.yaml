@@ -139,18 +139,13 @@ objectives:
         - Wait for Windows to start. The node rejoins the cluster automatically.
 lessons:
   - >-
-    SCSI controllers use ID 7 by default. If two controllers on a bus have the same ID, neither can access the
-    disks. As a result, the cluster loses quorum as soon as you turn on the second node.
+    Windows Server 2003, Standard Edition does not include the Cluster service. Cluster hardware is certified
+    as a complete solution. A combination of components can work correctly and still be unsupported.
   - >-
-    A parallel SCSI bus must be terminated at both ends and nowhere else. This type of bus supports only two
-    nodes. For larger clusters, you can use switched Fibre Channel.
-  - >-
-    A Fibre Channel hub connects devices in an arbitrated loop. This topology is also limited to two nodes.
-    Whenever a device joins or leaves the loop, I/O pauses while the loop reinitializes.
+    A parallel SCSI bus supports only two nodes and must be terminated at both ends and nowhere else.
+    Controllers use ID 7 by default. If two controllers on a bus have the same ID, neither can access the
+    disks.
   - >-
     An iSCSI array connects over the network and supports up to eight nodes. A server can access the disks
     only while its iSCSI initiator is logged on. To restore the connection automatically after a restart,
     configure a persistent target.
-  - >-
-    Cluster hardware is certified as a complete solution. A combination of components can work correctly and
-    still be unsupported.

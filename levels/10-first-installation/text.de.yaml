@@ -142,12 +142,9 @@ lessons:
     Die Windows-Edition legen Sie zu Beginn der Installation fest. Wenn Sie die falsche Edition auswählen,
     müssen Sie Windows neu installieren.
   - >-
-    Beide Server können auf einen gemeinsamen Datenträger zugreifen, sobald sie mit ihm verbunden sind. Bis
-    der Clusterdienst den Datenträger verwaltet, darf nur ein Server darauf zugreifen.
-  - >-
-    Konfigurieren Sie die Netzwerke bei ausgeschaltetem Speichersystem. Richten Sie dann die Datenträger von
-    einem Server aus ein und erstellen Sie den Cluster. Fügen Sie zuletzt die übrigen Knoten nacheinander
-    hinzu.
+    Solange der Clusterdienst einen gemeinsamen Datenträger nicht verwaltet, darf nur ein Server darauf
+    zugreifen. Bereiten Sie die Datenträger auf einem Server vor, erstellen Sie den Cluster, und fügen Sie
+    dann den zweiten Knoten hinzu.
   - >-
     Die Kerberos-Authentifizierung schlägt fehl, wenn die Uhrzeit eines Computers um mehr als fünf Minuten von
     der des Domänencontrollers abweicht.

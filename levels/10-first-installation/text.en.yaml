@@ -124,11 +124,8 @@ lessons:
     You select the Windows edition at the start of Setup. If you choose the wrong edition, you must reinstall
     Windows.
   - >-
-    Both servers can access a shared disk as soon as they are connected to it. Until the Cluster service
-    manages the disk, allow only one server to access the disk.
-  - >-
-    Configure the networks while the storage array is off. Next, prepare the disks from one server and create
-    the cluster. Finally, add the remaining nodes one at a time.
+    Until the Cluster service manages a shared disk, allow only one server to access it. Prepare the disks
+    from one server, create the cluster, and then add the second node.
   - >-
     Kerberos authentication fails if a computer's clock differs from the domain controller's clock by more
     than five minutes.
