@@ -41,7 +41,7 @@ objectives:
   cluster:
     title: Cluster mit zwei Knoten erstellen
     steps:
-      server: Zweiten Server einbauen
+      server: Zweiten Server mit einer clusterfähigen Windows-Edition einbauen
       power: Knoten und Speichersystem an beide Stromkreise anschließen
       networks: Knoten mit beiden Netzwerken verbinden
       first-addresses: IP-Adressen des ersten Knotens festlegen

@@ -39,7 +39,7 @@ objectives:
   cluster:
     title: Build a two-node cluster
     steps:
-      server: Install a second server in the rack
+      server: Install a second server whose Windows edition supports clustering
       power: Connect the nodes and array to both power feeds
       networks: Connect both networks to each node
       first-addresses: Set both IP addresses on the first node

@@ -34,7 +34,7 @@ objectives:
   cluster:
     title: Cluster mit zwei Knoten erstellen
     steps:
-      windows: Windows auf beiden Servern installieren
+      windows: Geeignete Windows-Edition auf beiden Servern installieren
       addresses: IP-Adressen beider Knoten festlegen
       domain: Knoten in die Domäne aufnehmen
       disks: Gemeinsame Datenträger formatieren

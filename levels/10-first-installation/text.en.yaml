@@ -33,7 +33,7 @@ objectives:
   cluster:
     title: Build a two-node cluster
     steps:
-      windows: Install Windows on both servers
+      windows: Install a suitable Windows edition on both servers
       addresses: Set both IP addresses on each node
       domain: Join the nodes to the domain
       disks: Format the shared disks

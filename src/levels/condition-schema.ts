@@ -329,7 +329,7 @@ export const stepConditionSchema = z.discriminatedUnion('kind', [
     .describe('The devices have enough cables of this kind.'),
   z
     .strictObject({ kind: z.literal('windowsInstalled'), nodes: count })
-    .describe('The specified number of servers have Windows installed.'),
+    .describe('The specified number of servers have a Windows edition that suits their role.'),
   z
     .strictObject({ kind: z.literal('addressesSet'), nodes: count })
     .describe('The specified number of servers have static IP addresses on two subnets.'),

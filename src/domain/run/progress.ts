@@ -4,6 +4,7 @@ import { resourceState } from '../cluster/states.ts';
 import { findGroupByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { hasExchangeServicePack } from '../exchange/versions.ts';
+import { supportsClustering } from '../windows/editions.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { listPolicyCompliance } from './failover-policies.ts';
 import {
@@ -154,7 +155,9 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
     wanted: condition.devices,
   }),
   windowsInstalled: (world, { nodes }) => ({
-    parts: listProgressPerServer(world, ({ edition }) => edition !== 'none'),
+    parts: listProgressPerServer(world, ({ name, edition }) =>
+      world.frontEnds?.includes(name) ? edition !== 'none' : supportsClustering(edition),
+    ),
     wanted: nodes,
   }),
   addressesSet: (world, { nodes }) => ({
