@@ -4,7 +4,7 @@
  * first, so it can import only Node.js modules.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** @param {string} path */
 const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
@@ -27,13 +27,36 @@ function isInstalled() {
   });
 }
 
-const minimum = readJson('package.json').engines.node.replace('>=', '');
-if (process.versions.node.localeCompare(minimum, 'en', { numeric: true }) < 0)
-  fail(
-    `Cluster Room needs Node.js ${minimum} or later, but this is ${process.versions.node}. Update Node.js.`,
-  );
+/** An installation under an unsupported Node.js, or for another platform, lacks the bundler's native code. */
+const lacksNativeCode = () =>
+  existsSync('node_modules/rolldown') &&
+  !readdirSync('node_modules/@rolldown').some((name) => name.startsWith(`binding-${process.platform}-`));
 
-if (!isInstalled()) {
+/**
+ * Whether this Node.js is in a range of the form `^1.2.3` or `>=1.2.3`.
+ * @param {string} range
+ */
+function isInRange(range) {
+  const [current, minimum] = [process.versions.node, range.replace(/^\D+/, '')];
+  const isSameMajor = Number.parseInt(current, 10) === Number.parseInt(minimum, 10);
+  return (
+    current.localeCompare(minimum, 'en', { numeric: true }) >= 0 && (isSameMajor || range.startsWith('>='))
+  );
+}
+
+// On any other version, npm would skip the build tools' native code without an error.
+/** @type {string[]} */
+const ranges = readJson('package.json').engines.node.split(' || ');
+if (!ranges.some(isInRange)) {
+  const wanted = ranges.map((range) =>
+    range.replace(/^>=(.*)/, '$1 or later').replace(/^\^(\d+)(.*)/, '$1$2 to $1.x'),
+  );
+  fail(
+    `Cluster Room needs Node.js ${wanted.join(', or ')}, but this is ${process.versions.node}. Update Node.js.`,
+  );
+}
+
+if (!isInstalled() || lacksNativeCode()) {
   console.error('Installing the dependencies with "npm ci".');
   // The build tools are development dependencies, which npm omits if NODE_ENV is "production".
   if (spawnSync('npm ci --include=dev', { shell: true, stdio: ['ignore', 2, 2] }).status !== 0)

@@ -38,6 +38,6 @@ process.exitCode = await runCliCommand(
     createRootCliCommand(invocation).action(async (options: ServeOptions) => {
       invocation.exitCode = await serveAndBuild(options, invocation.output);
     }),
-  ['--no-open', ...process.argv.slice(2)],
+  process.argv.slice(2),
   createStdioOutput(),
 );

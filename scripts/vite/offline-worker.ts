@@ -31,6 +31,9 @@ export function runServiceWorker(build: string, files: readonly string[]): void 
   // An asset's name identifies its content.
   const isImmutable = (url: string) => url.startsWith(`${scope}assets/`);
   const isArchive = (name: string) => name.startsWith('assets/archive/');
+  // Some hosts, such as IIS, do not serve a file type that they do not know. The game works without these.
+  const isWithheld = ({ status }: Response, name: string) =>
+    status === 404 && /\.(?:webp|svg|wav|woff2)$/.test(name);
   const findCached = (url: string) => caches.match(url, { ignoreVary: true });
 
   async function cacheFiles(): Promise<void> {
@@ -44,8 +47,8 @@ export function runServiceWorker(build: string, files: readonly string[]): void 
       const url = scope + file;
       const response =
         (isImmutable(url) ? await findCached(url) : undefined) ?? (await fetch(url, { cache: 'no-cache' }));
-      if (!response.ok) throw new Error(`${response.status}: ${url}`);
-      await cache.put(url, response);
+      if (response.ok) await cache.put(url, response);
+      else if (!isWithheld(response, file)) throw new Error(`${response.status}: ${url}`);
     }
     await worker.skipWaiting();
   }

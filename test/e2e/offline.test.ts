@@ -59,6 +59,9 @@ async function cachedArchives(page: Page): Promise<readonly string[]> {
 }
 
 it('the game starts offline after one visit, and a new build does not break an open page', async () => {
+  // IIS does not serve this type by default.
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+    if (name.endsWith('.webp')) rmSync(join(folder, name));
   const page = await newPage(await workerBrowser(), { keepsGame: true });
   await page.goto(`${site.url}#/`);
   const ready = page.getByText('Ready for offline use');
@@ -70,7 +73,7 @@ it('the game starts offline after one visit, and a new build does not break an o
   deploy('Next', /^settings-screen.*\.js$/);
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('heading', { name: 'Settings' }).waitFor();
-  expect(pageProblems(page)).toEqual([]);
+  expect(pageProblems(page).filter((problem) => !problem.includes('.webp'))).toEqual([]);
   await page.goto('about:blank');
   const answer = await page.goto(`${site.url}#/course`);
   expect(await answer?.text()).toContain('<title>Next</title>');

@@ -25,11 +25,12 @@ const require = createRequire(import.meta.url);
 function loadDriver(): Driver {
   try {
     return require('libsql') as Driver;
-  } catch {
+  } catch (error) {
+    const [reason] = (error as Error).message.split('\n');
     const builtIn = process.getBuiltinModule('node:sqlite') as { DatabaseSync: Driver } | undefined;
     if (builtIn !== undefined) return builtIn.DatabaseSync;
     throw new StorageError(
-      `No SQLite driver is available for ${process.platform}-${process.arch}. Install Node.js 22.13 or later, or use --postgres.`,
+      `No SQLite driver is available for ${process.platform}-${process.arch} (${reason}). If you installed the package offline, npm skipped the driver. Install it again online, install Node.js 22.13 or later, or use --postgres.`,
     );
   }
 }

@@ -6,7 +6,14 @@ import { onTestFinished } from 'vitest';
 /** Creates a data folder that is deleted after the test, and an output stream that records errors. */
 export function createTempDataFolder(files: Readonly<Record<string, string | Uint8Array>>) {
   const folder = mkdtempSync(join(tmpdir(), 'data-folder-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  onTestFinished(() => {
+    try {
+      rmSync(folder, { recursive: true });
+    } catch (error) {
+      // libsql keeps a closed database open until garbage collection, and Windows cannot delete an open file.
+      if (!['EBUSY', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+    }
+  });
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);

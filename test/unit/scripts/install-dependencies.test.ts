@@ -44,6 +44,14 @@ it.each([
   ['a fresh clone', {}],
   ['an interrupted installation', { 'node_modules/required/package.json': { version: '1.0.0' } }],
   ['a missing package', { 'node_modules/.package-lock.json': {} }],
+  [
+    'a bundler without its native code',
+    {
+      ...INSTALLED,
+      'node_modules/rolldown/package.json': {},
+      'node_modules/@rolldown/pluginutils/package.json': {},
+    },
+  ],
   ['an outdated package', { ...INSTALLED, 'node_modules/required/package.json': { version: '0.9.0' } }],
 ])('runs "npm ci" for %s', (_case, files) => {
   expect(runInProject(files)).toMatchObject({ status: 0, stderr: expect.stringContaining('Ran npm ci') });
@@ -55,4 +63,13 @@ it('names the remedy if the installation fails or Node.js is too old', () => {
     status: 1,
     stderr: expect.stringMatching(/^Cluster Room needs Node.js 100.0 or later.*Update Node.js/),
   });
+});
+
+it('rejects a version between two supported ranges', () => {
+  const major = Number.parseInt(process.versions.node, 10);
+  const runWith = (node: string) => runInProject({ ...INSTALLED, 'package.json': { engines: { node } } });
+  expect(runWith(`^${major}.0.0 || >=100.0.0`).status).toBe(0);
+  expect(runWith(`^${major - 1}.1.0 || >=100.0.0`).stderr).toContain(
+    `${major - 1}.1.0 to ${major - 1}.x, or 100.0.0 or later`,
+  );
 });
