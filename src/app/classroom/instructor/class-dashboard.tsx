@@ -14,6 +14,7 @@ import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { type ClosedDesk, describeClosedDesk, findPassedCutoff } from './closed-desk.ts';
 import { DeskTable } from './desk-table.tsx';
+import { FirewallHelp } from './firewall-help.tsx';
 import { HistoryButton } from './history/history-dialog.tsx';
 import { useInstructorQuery } from './instructor-api.ts';
 import { UndeliveredGradesNotice } from './lms/undelivered-grades.tsx';
@@ -39,6 +40,7 @@ export function ClassDashboard({
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassHeader snapshot={snapshot} />
+        {snapshot.desks.length === 0 && <FirewallHelp />}
         <ApiErrorNotice problem={problem} />
         {parent === undefined && <UndeliveredGradesNotice classId={snapshot.class.id} />}
         <ClassToolbar snapshot={snapshot} seats={seats} />

@@ -10,6 +10,7 @@ import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { InputField } from '../../shell/controls/field.tsx';
 import { Form } from '../../shell/controls/form.tsx';
+import { PrivacyButton } from '../../shell/privacy-button.tsx';
 import { useCourseRoute } from '../../shell/use-course-route.ts';
 import { joinClass } from './join-class.ts';
 
@@ -95,6 +96,7 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
             {t('join.go')}
           </ActionButton>
         </Form>
+        <PrivacyButton kind="quiet" />
         <InstructorLink />
       </Card>
     </div>

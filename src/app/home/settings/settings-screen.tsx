@@ -17,6 +17,7 @@ import { CheckboxField, RadioGroupField } from '../../shell/controls/choice.tsx'
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
 import { RangeInput } from '../../shell/controls/input.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
+import { PrivacyButton } from '../../shell/privacy-button.tsx';
 import { ReportProblemButton } from '../../shell/problem/report-button.tsx';
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
@@ -166,6 +167,7 @@ function About() {
       <p className="app-text">{t('settings.version', { ...productVersion })}</p>
       <div className="app-row">
         <ReportProblemButton />
+        <PrivacyButton />
       </div>
     </SectionCard>
   );

@@ -11,6 +11,7 @@ import { StepLink, useCore, useNextStep, useStepTitle } from '../../shell/contin
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { PrivacyButton } from '../../shell/privacy-button.tsx';
 import { useCourseRoute } from '../../shell/use-course-route.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import './title.css';
@@ -97,7 +98,10 @@ export function TitleScreen() {
           </ul>
         </nav>
         <TrackLinks />
-        <LanguageSelect />
+        <div className="app-row">
+          <LanguageSelect />
+          <PrivacyButton kind="quiet" />
+        </div>
         {mayBeEvicted && <p className="title-legal">{t('settings.forgets')}</p>}
         <p className="title-legal">{t('title.legal')}</p>
       </main>

@@ -16,3 +16,12 @@ export function writeSessionValue(key: string, value: unknown): void {
     // If the browser blocks storage, the page still works until it is reloaded.
   }
 }
+
+/** Removes everything that this tab has stored. */
+export function clearSessionValues(): void {
+  try {
+    sessionStorage.clear();
+  } catch {
+    // Nothing can have been stored.
+  }
+}

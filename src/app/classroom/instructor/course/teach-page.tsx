@@ -10,6 +10,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { getActivityStage } from '../../trainee/activity-stage.ts';
 import { type NamedActivity, withNames } from '../../trainee/activity-text.ts';
 import { JoinDetailsHeader } from '../class-header.tsx';
+import { FirewallHelp } from '../firewall-help.tsx';
 import { type SendChange, useInstructorQuery } from '../instructor-api.ts';
 import { PresenterButton } from '../presenter/presenter-button.tsx';
 import { formatExpiry } from '../retention/retention-controls.tsx';
@@ -54,6 +55,7 @@ export function TeachPage({ gradebook, send }: CoursePageProps) {
         subject={formatExpiry(course)}
         attendance={formatAttendance(rows)}
       />
+      {!rows.some(({ hasJoined }) => hasJoined) && <FirewallHelp />}
       <div className="class-tools">
         <PresenterButton courseId={course.id} />
         <ActionButton kind="primary" onPress={proceed}>

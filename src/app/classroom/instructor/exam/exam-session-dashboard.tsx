@@ -13,6 +13,7 @@ import { formatDateTime } from '../../trainee/activity-text.ts';
 import { AdmissionControls } from '../admission.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+import { FirewallHelp } from '../firewall-help.tsx';
 import { HistoryButton } from '../history/history-dialog.tsx';
 import { RemoveSeatDialog } from '../history/remove-seat-dialog.tsx';
 import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
@@ -58,6 +59,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
             count: candidates.filter(({ attempt = 1 }) => attempt === 1).length,
           })}
         />
+        {candidates.length === 0 && <FirewallHelp />}
         <ApiErrorNotice problem={problem} />
         {course === undefined && <UndeliveredGradesNotice classId={classId} />}
         <SessionDetails overview={overview} />

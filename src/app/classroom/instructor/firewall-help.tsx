@@ -1,0 +1,21 @@
+import { useTranslation } from 'react-i18next';
+
+const LOOPBACK = /^(?:localhost|127\.[\d.]+|\[::1\])$/;
+
+/** Says what to ask of the firewall's administrator. Show it while nobody has joined. */
+export function FirewallHelp() {
+  const { t } = useTranslation('class');
+  const { hostname, protocol, port: explicitPort } = location;
+  const port = explicitPort || (protocol === 'https:' ? '443' : '80');
+  return (
+    <details className="class-firewall">
+      <summary>{t('firewall.title')}</summary>
+      {LOOPBACK.test(hostname) && <p>{t('firewall.loopback')}</p>}
+      <p>{t('firewall.request', { port })}</p>
+      <code>
+        {`New-NetFirewallRule -DisplayName "Cluster Room" -Direction Inbound -Protocol TCP -LocalPort ${port} -Action Allow`}
+      </code>
+      <p>{t('firewall.network')}</p>
+    </details>
+  );
+}
