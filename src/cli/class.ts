@@ -1,7 +1,8 @@
 import { networkInterfaces } from 'node:os';
 import { extname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import open from 'open';
+import { publicRoutes } from '#api';
 import { listBuiltInLevelIds, loadBuiltInLevelOrTask, type UsageError } from '#courseware';
 import type { CompiledLevel } from '#levels';
 import {
@@ -9,6 +10,7 @@ import {
   ClassStore,
   createClassServer,
   type HttpOptions,
+  isDataFolderLocked,
   ltiStartupText,
   StallMonitor,
   VerifierProcess,
@@ -18,11 +20,17 @@ import { createCustomLevelSource } from './custom-level-source.ts';
 import { createExamSource } from './exam-source.ts';
 import { createClassroomStaticHandler } from './game-server.ts';
 import { readLtiFile } from './lti-file.ts';
+import { openBrowser } from './open-browser.ts';
 import { exitCodes, type Output, reportUsageError } from './output.ts';
+import { offerPasswordReset, RESET_PROMPT } from './password-prompt.ts';
+import { describeForbiddenPort } from './port-errors.ts';
+import { probeServer } from './probe-server.ts';
 import { createScormPackager } from './scorm-packager.ts';
 
 /** The default address to listen on, because every computer in the classroom must be able to connect. */
 const ALL_INTERFACES = '0.0.0.0';
+/** How long a server that has locked the data folder can take to start. */
+const STARTUP_TIMEOUT_MS = 15_000;
 const SHUTDOWN_TIMEOUT_MS = 20_000;
 /** On Windows, SIGBREAK is Ctrl+Break and SIGHUP is closing the console window. */
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK'] as const;
@@ -63,10 +71,7 @@ async function listen({ app }: ClassServer, port: number, host: string): Promise
         message: `Port ${port} is already in use by another program.`,
         remedy: 'Close that program, or use --port to choose a different port.',
       },
-      EACCES: {
-        message: `You do not have permission to use port ${port}.`,
-        remedy: 'Set --port to 1024 or higher.',
-      },
+      EACCES: describeForbiddenPort(port),
       EADDRNOTAVAIL: {
         message: `The address ${host} is not assigned to this computer.`,
         remedy: 'To listen on all network interfaces, omit --host.',
@@ -101,16 +106,42 @@ function closeOnSignals(server: ClassServer): void {
   for (const signal of STOP_SIGNALS) process.on(signal, close);
 }
 
+/** Elsewhere, reading from the terminal would suspend a server that runs in the background. */
+const hasPrompt = (): boolean => process.platform === 'win32' && process.stdin.isTTY;
+
 function signInText({ password }: ClassServer): string {
-  return password === ''
-    ? 'To reset your password, run "npx cluster-room class reset-password" with the same --data or --postgres option.'
-    : `Use the password ${password} to sign in. This password is shown only once, so store it securely.`;
+  if (password !== '')
+    return `Use the password ${password} to sign in. This password is shown only once, so store it securely.`;
+  return hasPrompt()
+    ? RESET_PROMPT
+    : 'To reset your password, run "npx cluster-room class reset-password" with the same --data or --postgres option.';
+}
+
+const toInstructorUrl = (host: string, port: number): string => `${listServerUrls(host, port)[0]}#/trainer`;
+
+/** Whether the server that is using the data folder answers on this port. It may still be starting. */
+async function isAlreadyRunning(folder: string, host: string, port: number): Promise<boolean> {
+  const url = `http://${host === ALL_INTERFACES ? '127.0.0.1' : host}:${port}${publicRoutes.getHealth.path}`;
+  const signal = AbortSignal.timeout(STARTUP_TIMEOUT_MS);
+  while (!signal.aborted && isDataFolderLocked(folder)) {
+    const response = await probeServer(url, signal);
+    if (response !== null) return response.status === 200;
+    await sleep(250);
+  }
+  return false;
 }
 
 /** Starts the class server, which runs until it is interrupted. Returns the exit code. */
 export async function serveClass(options: ClassCommandOptions, output: Output): Promise<number> {
   const { port, host = ALL_INTERFACES, trustProxy, logLevel } = options;
   const folder = dataFolderOf(options);
+  const instructorPage = toInstructorUrl(host, port);
+  // A second double-click opens the page again. A service, which opens no browser, must fail instead.
+  if (options.open && options.postgres === undefined && (await isAlreadyRunning(folder, host, port))) {
+    output.line(`The class server is already running at ${instructorPage}`);
+    await openBrowser(instructorPage);
+    return exitCodes.ok;
+  }
   return openDatabaseAndRun(options, 'exclusive', output, async (database) => {
     const lti = readLtiFile(folder, output);
     if (!lti.ok) return database.close().then(() => lti.error);
@@ -140,12 +171,12 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
     closeOnSignals(server);
     if (typeof trustProxy === 'number' && trustProxy > 0) output.error(PROXY_COUNT_WARNING);
     const addresses = listServerUrls(host, port);
-    const instructorPage = `${addresses[0]}#/trainer`;
     output.line(`For trainees:    ${addresses.join('  or  ')}
 For instructors: ${instructorPage}
 ${signInText(server)}${lti.value === null ? '' : ltiStartupText(lti.value)}
 Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Press Ctrl+C to stop the server.`);
-    if (options.open) await open(instructorPage).catch(() => {});
+    if (hasPrompt()) void offerPasswordReset(process.stdin, options, output);
+    if (options.open) await openBrowser(instructorPage);
     return exitCodes.ok;
   });
 }

@@ -9,6 +9,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
+import { probeServer } from './probe-server.ts';
 
 /** The build output folder. The relative path is the same from the sources and from the packaged program. */
 export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
@@ -80,10 +81,6 @@ export async function serveGame(port: number, handler: RequestListener): Promise
 }
 
 async function isGameRunning(port: number): Promise<boolean> {
-  try {
-    const response = await fetch(localGameUrl(port), { signal: AbortSignal.timeout(TIMEOUT_MS) });
-    return (await response.text()).includes(TITLE);
-  } catch {
-    return false;
-  }
+  const page = await probeServer(localGameUrl(port), AbortSignal.timeout(TIMEOUT_MS));
+  return page?.body.includes(TITLE) === true;
 }

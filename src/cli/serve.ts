@@ -1,8 +1,9 @@
 import type { Server } from 'node:http';
-import open from 'open';
 import { createGameStaticHandler, type ListenFailure, localGameUrl, serveGame } from './game-server.ts';
+import { openBrowser } from './open-browser.ts';
 import { MAX_PORT } from './option-parsers.ts';
 import { exitCodes, type Output, reportUsageError } from './output.ts';
+import { describeForbiddenPort } from './port-errors.ts';
 
 export interface ServeOptions {
   readonly port: number;
@@ -13,8 +14,7 @@ export interface ServeOptions {
 export async function runServeCommand(options: ServeOptions, output: Output): Promise<number> {
   const { port } = options;
   const exitCode = reportServerStart(await serveGame(port, createGameStaticHandler()), port, output);
-  // If no browser can be opened, the user can still use the printed URL.
-  if (exitCode === exitCodes.ok && options.open) await open(localGameUrl(port)).catch(() => {});
+  if (exitCode === exitCodes.ok && options.open) await openBrowser(localGameUrl(port));
   return exitCode;
 }
 
@@ -31,11 +31,7 @@ export function reportServerStart(server: Server | ListenFailure, port: number, 
 }
 
 function describeListenFailure(reason: Exclude<ListenFailure, 'alreadyRuns'>, port: number) {
-  if (reason === 'forbidden')
-    return {
-      message: `You do not have permission to use port ${port}.`,
-      remedy: 'Set --port to 1024 or higher.',
-    };
+  if (reason === 'forbidden') return describeForbiddenPort(port);
   return {
     message: `Port ${port} is already in use by another program.`,
     remedy: `Close that program, or specify a different port, such as --port ${port === MAX_PORT ? port - 1 : port + 1}.

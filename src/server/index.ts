@@ -16,7 +16,7 @@ export {
 export { INVITATION_HOURS, RegistrationStore } from './lti/registration-store.ts';
 export { StallMonitor } from './stall-monitor.ts';
 export { ClassStore } from './store/class-store.ts';
-export { openDataFolderDatabase } from './store/data-folder.ts';
+export { isDataFolderLocked, openDataFolderDatabase } from './store/data-folder.ts';
 export type { Database } from './store/database.ts';
 export { findEncodingError, openPostgres } from './store/postgres.ts';
 export { openSqlite } from './store/sqlite.ts';

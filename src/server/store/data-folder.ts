@@ -9,6 +9,9 @@ import { StorageError } from './storage-error.ts';
 /** Owner-only file and folder permissions. The database holds the signing keys and the trainees' names. */
 export const OWNER_ONLY_MODES = { file: 0o600, folder: 0o700 };
 
+const LOCK_FILE = 'server.lock';
+const LOCKED = /database is locked/;
+
 /**
  * Opens the SQLite database in a data folder. `exclusive` access creates it if necessary and keeps other
  * servers out. `shared` access is for maintenance commands, which may run alongside a server.
@@ -41,7 +44,7 @@ export async function openDataFolderDatabase(
  * the operating system releases even if the process is killed.
  */
 function lockFolder(folder: string): () => void {
-  const file = join(folder, 'server.lock');
+  const file = join(folder, LOCK_FILE);
   restrict(file);
   const connection = connectSqlite(file);
   connection.exec('pragma journal_mode = memory; begin exclusive');
@@ -49,6 +52,16 @@ function lockFolder(folder: string): () => void {
     connection.exec('rollback');
     connection.close();
   };
+}
+
+/** Whether a server is using the folder. */
+export function isDataFolderLocked(folder: string): boolean {
+  try {
+    if (existsSync(join(folder, LOCK_FILE))) lockFolder(folder)();
+    return false;
+  } catch (error) {
+    return LOCKED.test((error as Error).message);
+  }
 }
 
 /**
@@ -69,7 +82,7 @@ function restrict(file: string): void {
 }
 
 function explain({ message, code, syscall }: NodeJS.ErrnoException, folder: string, file: string): string {
-  if (/database is locked/.test(message))
+  if (LOCKED.test(message))
     return `Another class server is using ${folder}. Stop it, choose a different --data folder, or use --postgres to run several servers.`;
   if (/not a database|malformed/.test(message))
     return `The database ${file} is damaged. Restore a backup into a new folder with "cluster-room class restore FILE --data FOLDER".`;
