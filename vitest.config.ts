@@ -37,6 +37,8 @@ const SOAK_SIZES = {
   LIVENESS_SEEDS: '10000',
   /** Learners for each SCORM version in `learners`. */
   LMS_LEARNERS: '100',
+  /** Enables the journeys in WebKitGTK and under Wine. */
+  OTHER_PLATFORMS: '1',
   /** Database restarts during a class in `postgres-restarts`. */
   POSTGRES_RESTARTS: '20',
   /** Runs of 200 commands in `random-player`. */

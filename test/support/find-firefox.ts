@@ -1,11 +1,9 @@
-import { existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { findOnPath } from './find-program.ts';
 import { isAvailable, type Prerequisite } from './prerequisite.ts';
 
 /** The executable for the Firefox test: `FIREFOX_PATH` if it is set, otherwise Debian's Firefox. */
 export function findFirefox(): string | undefined {
-  const onPath = (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, 'firefox-esr'));
-  return process.env['FIREFOX_PATH'] || onPath.find(existsSync);
+  return process.env['FIREFOX_PATH'] || findOnPath('firefox-esr');
 }
 
 export const firefoxPrerequisite: Prerequisite = {

@@ -45,7 +45,7 @@ async function launchFirefox(): Promise<string> {
   });
 }
 
-/** Opens a URL in a headless Firefox. `errors` collects uncaught errors and console errors. */
+/** Opens a URL in a headless Firefox. `listErrors` returns uncaught errors and console errors. */
 export async function openFirefoxTab(url: string) {
   const socket = new WebSocket(await launchFirefox());
   await once(socket, 'open');
@@ -94,5 +94,10 @@ export async function openFirefoxTab(url: string) {
     ];
     await send('input.performActions', { context, actions: [{ type: 'pointer', id: 'mouse', actions }] });
   };
-  return { errors, waitFor, click, has: async (selector: string) => (await find(selector)) !== undefined };
+  return {
+    listErrors: async () => errors,
+    waitFor,
+    click,
+    has: async (selector: string) => (await find(selector)) !== undefined,
+  };
 }

@@ -39,7 +39,7 @@ export const readDisplayedPin = async (page: Page): Promise<string> =>
 
 export async function joinClass(
   page: Page,
-  { url }: ServerProcess,
+  { url }: Pick<ServerProcess, 'url'>,
   pin: string,
   name: string,
 ): Promise<Page> {

@@ -1,12 +1,22 @@
 import { expect, inject, it } from 'vitest';
 import { hasFirefox } from '../support/find-firefox.ts';
+import { canTestPlatform } from '../support/find-program.ts';
 import { openFirefoxTab } from '../support/firefox-tab.ts';
 import { TEST_TIMEOUT_MS } from '../support/timeouts.ts';
+import { openWebKitTab } from '../support/webkit-tab.ts';
 
+const TERM = '.glossary-term';
 const SKIP = '.top-next:not([aria-disabled])';
 
-it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
-  const tab = await openFirefoxTab(`${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`);
+const getLevelUrl = () => `${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`;
+
+interface Tab {
+  click(selector: string): Promise<void>;
+  has(selector: string): Promise<boolean>;
+  waitFor(selector: string): Promise<unknown>;
+}
+
+async function playLevelZero(tab: Tab): Promise<void> {
   await tab.click('[aria-label="Turn off coach"]');
   await tab.click('.room-wiring');
   await tab.click('[data-port="NODE2/nic1"] button');
@@ -24,5 +34,22 @@ it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
   await tab.click('dialog:has(.failover-replay) [data-kind=primary]');
   await tab.click('.top-ended a');
   await tab.waitFor('.verdict-disc[data-medal=gold]');
-  expect(tab.errors).toEqual([]);
+}
+
+it.runIf(hasFirefox())('level 00 can be completed in Firefox', async () => {
+  const tab = await openFirefoxTab(getLevelUrl());
+  await playLevelZero(tab);
+  expect(await tab.listErrors()).toEqual([]);
 });
+
+it.runIf(canTestPlatform('xvfb-run', 'WebKitWebDriver'))(
+  'level 00 can be completed in WebKitGTK',
+  async () => {
+    const tab = await openWebKitTab(getLevelUrl());
+    await playLevelZero(tab);
+    await tab.waitFor(TERM);
+    const underline = `return getComputedStyle(document.querySelector('${TERM}')).textDecorationLine`;
+    expect(await tab.evaluate(underline)).toBe('underline');
+    expect(await tab.listErrors()).toEqual([]);
+  },
+);
