@@ -5,14 +5,16 @@ import type { Browser, Page } from 'playwright-core';
 import UPNG from 'upng-js';
 import { build } from 'vite';
 import { listMistakenStates } from '#authoring';
-import { seconds } from '#kernel';
+import { minutes, seconds } from '#kernel';
 import { followHelp, playYear, type Session, scriptedOperator } from '#session';
 import { getBuiltInLevel } from '../../test/levels/support.ts';
 import { launchForScreenshots, newPage } from '../../test/support/browser.ts';
-import { CourseClient } from '../../test/support/class/course.ts';
+import { CourseClient, CourseTrainee } from '../../test/support/class/course.ts';
+import { DeskClient } from '../../test/support/class/desk-client.ts';
 import { InstructorClient } from '../../test/support/class/instructor-client.ts';
 import { closeBriefing, findInMenu, joinClass, signInAsInstructor } from '../../test/support/class/pages.ts';
 import { ServerProcess } from '../../test/support/class/server-process.ts';
+import { solutionOf } from '../../test/support/class/solution.ts';
 import { findFreePort } from '../../test/support/free-port.ts';
 import { startVariant } from '../../test/support/level-variants.ts';
 import { DesktopDriver } from '../../test/support/screens/desktop-driver.ts';
@@ -101,6 +103,17 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
       await page.getByRole('treegrid').getByText('EVS1', { exact: true }).click();
     },
   ],
+  case: [
+    '#/',
+    async (page) => {
+      const session = startVariant('31-half-the-house');
+      session.advanceTo(minutes(3));
+      await importRun(page, session);
+      const desk = new DesktopDriver(page);
+      await desk.openScreen('NODE2');
+      await desk.start('Administrative Tools', 'Event Viewer');
+    },
+  ],
   debrief: [
     '#/',
     async (page) => {
@@ -129,6 +142,35 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
   ],
 };
 
+/** The trainees of the class in the picture, and the share of the solution that each has played. */
+const TRAINEES = { Anna: 1, Ben: 1, Chris: 0.8, Dana: 0.8, Emil: 0.5, Farah: 0.5, Greta: 0.3, Hugo: 1 };
+
+/** Captures the instructor's page of a course whose first lab is finished and whose second is running. */
+async function saveTeachPicture(browser: Browser, server: ServerProcess, api: InstructorClient) {
+  const labs = ['51-cable-the-cluster', '52-prepare-the-nodes', '53-create-the-cluster'];
+  const course = await CourseClient.create(api, labs);
+  const trainees: [CourseTrainee, number][] = [];
+  for (const [name, share] of Object.entries(TRAINEES))
+    trainees.push([await CourseTrainee.join(server.url, course.record.pin, name), share]);
+  await course.setState(0, 'current');
+  for (const [trainee] of trainees) await trainee.play(course.activities[0], 1, true);
+  await course.setState(0, 'closed');
+  await course.setState(1, 'current');
+  const desks: DeskClient[] = [];
+  for (const [trainee, share] of trainees) {
+    const { token } = await trainee.enter(course.activities[1]);
+    const desk = await DeskClient.open(server.url, token, { orders: [], have: 0, restarts: 0 });
+    const { entries, endMs } = solutionOf(desk.desk.session.level, desk.desk.session.seed);
+    const played = entries.slice(0, Math.round(entries.length * share));
+    desk.play({ entries: played, endMs: share === 1 ? endMs : (played.at(-1)?.at ?? 0) });
+    desks.push(desk);
+  }
+  const page = await signInAsInstructor(browser, server);
+  await page.goto(`${server.url}/#/trainer/${course.record.id}/teach`);
+  await savePicture(page, 'teach');
+  for (const desk of desks) desk.close();
+}
+
 /** Captures the instructor's page of a course, and the incident lead's screen in a team lab. */
 async function saveClassPictures(browser: Browser): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-pictures-'));
@@ -137,6 +179,7 @@ async function saveClassPictures(browser: Browser): Promise<void> {
     await server.start();
     const api = new InstructorClient(server.url);
     await api.signIn(server.password);
+    await saveTeachPicture(browser, server, api);
     const labs = ['63-dead-storage-path', '52-prepare-the-nodes', '53-create-the-cluster'];
     const { id, pin } = (await CourseClient.create(api, labs)).record;
     const team: Page[] = [];
@@ -150,7 +193,6 @@ async function saveClassPictures(browser: Browser): Promise<void> {
     await (await findInMenu(instructor, 'Lab 1', 'Start in teams')).click();
     await instructor.getByRole('button', { name: 'Start in teams' }).click();
     for (const page of team) await closeBriefing(page);
-    await savePicture(instructor, 'teach');
     await savePicture(team[0] ?? instructor, 'team');
   } finally {
     await server.kill();
