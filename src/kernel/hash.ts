@@ -1,7 +1,8 @@
 /** Caches the serialized form of immutable items. */
 const serializationCache = new WeakMap<object, string>();
 
-function serializeCached(item: object): string {
+/** Serializes an item of an append-only list. Calling this in advance spreads out the work of the next hash. */
+export function serializeCached(item: object): string {
   const cached = serializationCache.get(item);
   if (cached !== undefined) return cached;
   const text = serializeCanonical(item);

@@ -3,7 +3,7 @@ export { findClosestMatch } from './closest-match.ts';
 export { maskCodeSpans, splitCodeSpans, toPlainText } from './code-spans.ts';
 export * from './deprecated.ts';
 export { exhaust } from './exhaust.ts';
-export { hashOf, IncrementalHasher, serializeCanonical } from './hash.ts';
+export { hashOf, IncrementalHasher, serializeCached, serializeCanonical } from './hash.ts';
 export { isRecord } from './is-record.ts';
 export type { Actor, CommandLogEntry } from './log.ts';
 export { mapValues } from './map-values.ts';

@@ -62,13 +62,14 @@ describe.runIf(WINDOWS_NODE !== '' && canTestPlatform('wine', 'wineserver'))(
       const [, password = ''] = /password (\w+)/.exec(await teach()) ?? [];
       await teach(/already running/);
       const course = await CourseClient.create(await signIn(password), ['00-first-five-minutes']);
-      await course.setState(0, 'current');
       const page = await joinClass(
         await newPage(await workerBrowser()),
         { url },
         course.record.pin,
         'Jürgen',
       );
+      await page.locator('.course-code').waitFor();
+      await course.setState(0, 'current');
       await closeBriefing(page);
       await completeLevelZero(page);
       const readRows = async () => (await course.gradebook()).rows;

@@ -1,8 +1,9 @@
-import { err, ok, type Result } from '#kernel';
+import { err, isRecord, ok, type Result, serializeCached } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { resumeAnySave } from '#released';
-import { isRealTime, type Session } from '#session';
+import { isRealTime, type Session, simulateNextSetupEvent } from '#session';
 import type { Route } from '../platform/routes/route.ts';
+import { runInSlices } from '../platform/run-in-slices.ts';
 import { type AppServices, useServices } from '../platform/services.ts';
 import { archiveRun, type RunRecord, readCurrentRun, writeCurrentRun } from '../platform/store/runs.ts';
 import { loadAnyLevel } from './custom-levels/load-any-level.ts';
@@ -12,13 +13,35 @@ import { getPinnedOutputStore } from './pinned-output.ts';
 import { editRun, findOpenGame, getRunActor } from './run-actor.ts';
 import type { SaveProblem } from './run-request.ts';
 
+const EVENTS_PER_STEP = 100;
+
+/** The check of a long run's hash consists mostly of serializing its events. The save is not validated yet. */
+function prepareHash(save: unknown): Promise<void> {
+  const events: unknown = isRecord(save) && isRecord(save['world']) && save['world']['events'];
+  const pending = Array.isArray(events) ? events.filter(isRecord) : [];
+  return runInSlices(() => {
+    for (const event of pending.splice(-EVENTS_PER_STEP)) serializeCached(event);
+    return pending.length === 0;
+  });
+}
+
+/** The room of a year compares its risks with those of the design, so it needs the world at the start. */
+async function prepareInitialWorld(session: Session): Promise<void> {
+  const { year, goal } = session.frame().world;
+  if (year !== undefined && goal.outcome === 'running')
+    await runInSlices(() => simulateNextSetupEvent(session.level, session.seed) !== null);
+}
+
 /** Opens a stored run. Without `level`, the run uses the level that its save contains. */
 export async function openStoredRun(
   { save }: Pick<RunRecord, 'save'>,
   level: CompiledLevel | null,
 ): Promise<Result<Session, SaveProblem>> {
+  await prepareHash(save);
   const opened = await resumeAnySave(save, (id) => (id === level?.id ? level : null));
-  return opened.ok ? opened : err({ kind: 'saveProblem', error: opened.error, save });
+  if (!opened.ok) return err({ kind: 'saveProblem', error: opened.error, save });
+  await prepareInitialWorld(opened.value);
+  return opened;
 }
 
 /** Archives the level's run, so that the level starts over. `next` can replace or delete more before that. */

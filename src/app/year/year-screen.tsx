@@ -3,6 +3,7 @@ import { err, ok } from '#kernel';
 import { toYearLevelId } from '#session';
 import { openStoredRun } from '../game/level-runs.ts';
 import type { RunRequest } from '../game/run-request.ts';
+import { loadSceneModule } from '../play/rack-room/scene-module.ts';
 import { GameScreen } from '../play/room/game-screen.tsx';
 import { Redirect } from '../shell/redirect.tsx';
 import { SoloYear } from './solo-year.tsx';
@@ -14,6 +15,8 @@ const createYearRequest = (challengeId: string): RunRequest<{ readonly kind: 'no
   key: toYearLevelId(challengeId),
   async restore({ stored }) {
     if (stored === null) return err({ kind: 'notStarted' } as const);
+    // The racks' code loads while the run is being checked. A failure is reported when the room needs it.
+    if (stored.outcome === 'running') loadSceneModule().catch(() => {});
     const opened = await openStoredRun(stored, null);
     const home = { screen: 'year', levelId: challengeId, isRun: true } as const;
     return opened.ok ? ok({ session: opened.value, extras: stored, home, exit: home }) : opened;

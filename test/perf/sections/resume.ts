@@ -27,8 +27,9 @@ interface SavedRun {
   readonly route: string;
   /** An expression that becomes true when the screen is ready. */
   readonly isReady: string;
-  readonly limit: number;
 }
+
+const LIMITS = { savedYear: 1.3, longestTask: 1, yearDebrief: 2, labDebrief: 2 };
 
 /** Each time is in milliseconds. `skipTask` is present only for a run that is still in progress. */
 interface Round {
@@ -38,36 +39,31 @@ interface Round {
   readonly skipTask: number | undefined;
 }
 
-function createSavedRuns(): readonly SavedRun[] {
+function createSavedRuns() {
   const year = createSession({ level: getEightNodeYear(), seed: 2 });
   const route = `#/year/${toChallengeId(year.level.id)}/run`;
-  const running = playYear(year, scriptedOperator, YEAR_MS - 30 * DAY_MS).save();
+  const room = { route, isReady: `performance.getEntriesByName('room-playable').length > 0` };
+  // The year is played on in the same session, so each save is copied.
+  const fresh = structuredClone(year.save());
+  const running = structuredClone(playYear(year, scriptedOperator, YEAR_MS - 30 * DAY_MS).save());
   const lab = playRandomCommands(getBuiltInLevel(LAB), 1, LAB_COMMANDS);
   runScript(lab, [], lab.level.setup.deadlineMs + WRAP_UP_MS + 1);
-  return [
-    {
-      name: 'Saved year on 8 nodes, playable',
-      // The rest of the year is played in the same session.
-      save: structuredClone(running),
-      route,
-      isReady: `performance.getEntriesByName('room-playable').length > 0`,
-      limit: 3,
-    },
-    {
-      name: 'Debrief of a year on 8 nodes, first screen',
+  return {
+    newYear: { name: 'New year on 8 nodes', save: fresh, ...room },
+    savedYear: { name: 'Saved year on 8 nodes', save: running, ...room },
+    yearDebrief: {
+      name: 'Debrief of a year on 8 nodes',
       save: playYear(year, scriptedOperator).save(),
       route,
       isReady: `document.querySelector('.year-page h1') !== null`,
-      limit: 2,
     },
-    {
-      name: `Debrief of a lab with ${LAB_COMMANDS} random commands, first screen`,
+    labDebrief: {
+      name: `Debrief of a lab with ${LAB_COMMANDS} random commands`,
       save: lab.save(),
       route: `#/debrief/${LAB}`,
       isReady: `document.querySelector('.verdict-answers') !== null`,
-      limit: 2,
     },
-  ];
+  } satisfies Record<string, SavedRun>;
 }
 
 /** Browsers report only tasks of at least 50 ms. */
@@ -112,31 +108,37 @@ async function measureRound(browser: Browser, url: string, run: SavedRun): Promi
   const ready = await timeNavigation(page, run);
   await page.waitForTimeout(OBSERVE_MS);
   const openTask = await takeLongestTask(page);
-  const skipTask = world.goal.outcome === 'running' ? await skip(page) : undefined;
+  const skipTask = world.goal.outcome === 'running' && world.now > 0 ? await skip(page) : undefined;
   if (pageProblems(page).length > 0) throw new Error(pageProblems(page).join('\n'));
   await page.context().close();
   return { baseline, ready, openTask, skipTask };
 }
 
-/** Prints the longest tasks, which have an aim but no limit, and returns the time until the screen is ready. */
-function summarize({ name, limit }: SavedRun, rounds: readonly Round[]): Measurement {
+/** Measures a run, prints its longest tasks, and returns the medians in baselines. */
+async function measureRun(browser: Browser, url: string, run: SavedRun) {
+  const rounds: Round[] = [];
+  while (rounds.length < ROUNDS) rounds.push(await measureRound(browser, url, run));
   const baseline = median(rounds.map((round) => round.baseline));
-  const printTask = (activity: string, times: readonly number[]) => {
-    const ms = median(times);
+  const summarize = (times: readonly number[]) => ({
+    value: median(times) / baseline,
+    detail: `${median(times).toFixed(0)} ms, baseline ${baseline.toFixed(0)} ms`,
+  });
+  for (const [activity, key] of [
+    ['opening', 'openTask'],
+    ['skipping', 'skipTask'],
+  ] as const) {
+    const times = rounds.flatMap((round) => round[key] ?? []);
     if (times.length > 0)
-      console.log(`${name}: longest task ${activity}, ${(ms / baseline).toFixed(2)} baselines (${ms} ms)`);
+      console.log(
+        `${run.name}: longest task while ${activity}, ${summarize(times).value.toFixed(2)} baselines`,
+      );
+  }
+  return {
+    name: run.name,
+    readyMs: median(rounds.map((round) => round.ready)),
+    ready: summarize(rounds.map((round) => round.ready)),
+    openTask: summarize(rounds.map((round) => round.openTask)),
   };
-  printTask(
-    'while opening',
-    rounds.map((round) => round.openTask),
-  );
-  printTask(
-    'while skipping',
-    rounds.flatMap((round) => round.skipTask ?? []),
-  );
-  const ready = median(rounds.map((round) => round.ready));
-  const detail = `${ready.toFixed(0)} ms, baseline ${baseline.toFixed(0)} ms`;
-  return { name, value: ready / baseline, unit: 'baselines', limit, sense: 'at most', detail };
 }
 
 /** Opens long runs from the browser's storage in the built game, starting from the title page. */
@@ -149,11 +151,23 @@ export const resumeBenchmark: BenchSection = {
     try {
       // The first call includes compilation.
       measureBaselineMs();
-      const rows: Measurement[] = [];
-      for (const run of runs) {
-        const rounds: Round[] = [];
-        while (rounds.length < ROUNDS) rounds.push(await measureRound(browser, app.url, run));
-        rows.push(summarize(run, rounds));
+      const measure = (run: SavedRun) => measureRun(browser, app.url, run);
+      const [fresh, saved] = [await measure(runs.newYear), await measure(runs.savedYear)];
+      const inBaselines = { unit: 'baselines', sense: 'at most' } as const;
+      const rows: Measurement[] = [
+        {
+          name: `${saved.name} vs. a new one, playable`,
+          value: saved.readyMs / fresh.readyMs,
+          unit: '×',
+          limit: LIMITS.savedYear,
+          sense: 'at most',
+          detail: `${saved.readyMs.toFixed(0)} vs. ${fresh.readyMs.toFixed(0)} ms; ${saved.ready.value.toFixed(2)} baselines`,
+        },
+        { name: `${saved.name}, longest task`, ...saved.openTask, ...inBaselines, limit: LIMITS.longestTask },
+      ];
+      for (const key of ['yearDebrief', 'labDebrief'] as const) {
+        const { name, ready } = await measure(runs[key]);
+        rows.push({ name: `${name}, first screen`, ...ready, ...inBaselines, limit: LIMITS[key] });
       }
       return rows;
     } finally {

@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useDeferredValue, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, describeWeakness, nameProblem } from '#content';
 import type { World } from '#domain';
@@ -59,13 +59,18 @@ export function FirstFindingCard(props: {
   const { run, search, onShow, onRetry } = props;
   const { session, report } = run;
   const replays = getReplays(search);
-  const [finding] = useMemo(() => listFindings(session, replays), [session, replays]);
+  // Finding what the run lacks plays the reference solution, so the rest of the debrief appears first.
+  const isShown = useDeferredValue(true, false);
+  const [finding] = useMemo(
+    () => (isShown ? listFindings(session, replays) : []),
+    [isShown, session, replays],
+  );
   const title = t(report.outcome === 'won' ? 'lead.forGold' : 'lead.toComplete');
   const fallback = report.outcome === 'running' ? 'lead.unfinished' : 'lead.compare';
   if (finding === undefined)
     return (
       <LeadCard title={title} tone="warning">
-        <p aria-live="polite">{t(replays === null ? 'spared.searching' : fallback)}</p>
+        <p aria-live="polite">{t(replays === null || !isShown ? 'spared.searching' : fallback)}</p>
       </LeadCard>
     );
   const { at } = finding;
