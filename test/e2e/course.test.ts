@@ -265,7 +265,12 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   await button(page, 'Exchange clusters in one day').click();
   await button(page, 'Create course').click();
   const [trainee, pin] = [await newPage(browser), await readDisplayedPin(page)];
+  const firewallHelp = page.getByText('Trainees cannot open this address?');
+  await tabAndPress(firewallHelp);
+  await page.getByText(`-LocalPort ${new URL(server.url).port} `).waitFor();
+  await expectClean(page, 'firewall advice');
   await Promise.all([trainee.waitForResponse(/course\/current$/), joinClass(trainee, server, pin, 'Ada')]);
+  await firewallHelp.waitFor({ state: 'hidden' });
   await button(page, /^Start next: Lab 1/).click();
   await trainee.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await button(trainee, /hand/i).click();

@@ -76,6 +76,24 @@ describe('the package, installed in an empty folder', () => {
     expect(again).toMatchObject({ code: 0, text: expect.stringContaining('is already running') });
   });
 
+  it('opens the page of a class server that is already running on the data folder', async () => {
+    const args = [
+      'class',
+      '--host',
+      '127.0.0.1',
+      '--port',
+      String(await findFreePort()),
+      '--data',
+      'classes',
+    ];
+    const address = await installed.serve(...args, '--no-open');
+    expect(await start(...args)).toMatchObject({
+      code: 0,
+      text: expect.stringContaining('is already running'),
+    });
+    await expect.poll(() => installed.lastOpenedUrl()).toBe(`${address}#/trainer`);
+  });
+
   it('suggests --port instead of switching ports when its port is in use', async () => {
     const other = createServer((_request, response) => response.end('something else'));
     await new Promise<void>((done) => other.listen(0, '127.0.0.1', done));

@@ -11,11 +11,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { LogEntry } from '#classroom';
 import { openSqlite } from '#server';
 import { createClassCliCommand } from '../../src/cli/class-command.ts';
+import { offerPasswordReset, RESET_PROMPT } from '../../src/cli/password-prompt.ts';
 import { runCliCommand } from '../../src/cli/run-command.ts';
 import { isDataTable } from '../../src/server/store/tables.ts';
 import { latestVersion, readFixture } from '../released/fixtures.ts';
@@ -81,6 +83,16 @@ it.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
     expect(await openSqlite(copy).all('select pin from classes')).toEqual([{ pin }]);
   },
 );
+
+it('typing reset in the window of a server replaces the password', async () => {
+  const data = newFolder();
+  const { trainer: instructor } = await serve(['--data', data]);
+  const lines: string[] = [];
+  const print = (line: string) => lines.push(line);
+  await offerPasswordReset(Readable.from('help\r\n Reset \r\n'), { data }, { line: print, error: print });
+  expect(lines).toEqual([RESET_PROMPT, expect.stringContaining('New instructor password')]);
+  expect(await outcomeOf(instructor.signIn(/password: (\w+)/.exec(lines.join())?.[1] ?? ''))).toBe('ok');
+});
 
 it('a running server locks its data folder against other servers but allows a password reset', async () => {
   const storage = await newStorage('SQLite');

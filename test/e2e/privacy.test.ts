@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
+
+it.each(['#/', '#/class', '#/settings'])('%s offers the privacy summary', async (route) => {
+  const page = await sharedGamePage(route);
+  await page.getByRole('button', { name: 'Privacy' }).press('Enter');
+  await page.getByRole('dialog').getByText('sends nothing to its authors').waitFor();
+  if (route === '#/') expect(await findScreenProblems(page, 'privacy', 'dialog')).toEqual([]);
+  await page.keyboard.press('Escape');
+});
+
+it('a reset also clears the state of the tab', async () => {
+  const page = await sharedGamePage('#/settings');
+  await page.evaluate(() => sessionStorage.setItem('draft', 'personal'));
+  await page.getByRole('button', { name: 'Reset everything' }).click();
+  await page.getByRole('button', { name: 'Delete everything' }).click();
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem('draft'))).toBeNull();
+});
