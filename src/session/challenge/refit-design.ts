@@ -17,7 +17,7 @@ export function refitDesign(world: World, design: Design): Design {
     Array.from({ length: units }, (_, index) => ({ rack, unit: units - index })),
   );
   const devices = design.devices
-    .toSorted((a, b) => a.rack.localeCompare(b.rack) || b.unit - a.unit)
+    .toSorted((a, b) => Number(a.rack > b.rack) - Number(a.rack < b.rack) || b.unit - a.unit)
     .map((device) => {
       const heightUnits = catalog.find(({ model }) => model === device.model)?.heightUnits ?? 1;
       const position = positions.find(
