@@ -21,6 +21,7 @@ import { getWorldAtLogStart } from '../initial-world.ts';
 import type { ObjectiveView } from '../objective-tracker.ts';
 import { listOpenRisks } from '../open-risks.ts';
 import {
+  isProblemPresent,
   isSameProblem,
   listDamage,
   listFaultProblems,
@@ -137,7 +138,10 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
   const open = view === null ? unrepaired : listOpenSymptoms(world, view);
   const outage = findOutage(world);
   const other = open.find((one) => outage.length === 0 || !repeatsOutage(one));
-  const subject = (step.kind === 'act' && findStepSymptom(step)) || other || [];
+  const own = step.kind === 'act' ? findStepSymptom(step) : null;
+  // The last commands of a repair can follow after its problem is gone.
+  const isCurrent = own !== null && (own.kind !== 'problem' || isProblemPresent(world, own.problem));
+  const subject = (isCurrent && own) || other || [];
   return { isAuthoredTrue, symptoms: outage.concat(subject), command };
 }
 
