@@ -109,7 +109,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     'src/app/handbook': ['**/handbook*'],
     'src/app/game': ['properties/run-actor', 'e2e/{two-tabs,resilience,archived-runs,imported-files}'],
     'src/app/{home,shell,platform}': [
-      'e2e/{screens-shell,navigation,course-map,daily-challenge,new-build,failed-downloads,offline}',
+      'e2e/{screens-shell,navigation,course-map,daily-challenge,new-build,failed-downloads,offline,privacy}',
     ],
     'src/app': ['unit/app/*', 'e2e/size-budgets'],
     'src/{i18n,content}': [
@@ -120,7 +120,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
 
     '{scripts/{ci,checks},test/arch,tsconfig*,.dependency-cruiser.mjs}': ['arch/*', 'unit/scripts/*'],
     '{scripts,public,package*.json,index.html,vite.config.ts}': [
-      'e2e/{release,size-budgets,static-site,license-notices,build-progress,offline,firefox}',
+      'e2e/{release,size-budgets,static-site,license-notices,build-progress,offline,other-browsers,windows-folder}',
     ],
     'test/released': ['released/*'],
     'test/properties': ['properties/*'],

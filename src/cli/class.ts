@@ -111,7 +111,7 @@ const hasPrompt = (): boolean => process.platform === 'win32' && process.stdin.i
 
 function signInText({ password }: ClassServer): string {
   if (password !== '')
-    return `Use the password ${password} to sign in. This password is shown only once, so store it securely.`;
+    return `Use the password ${password} to sign in as admin. This password is shown only once, so store it securely.`;
   return hasPrompt()
     ? RESET_PROMPT
     : 'To reset your password, run "npx cluster-room class reset-password" with the same --data or --postgres option.';
@@ -174,7 +174,7 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
     output.line(`For trainees:    ${addresses.join('  or  ')}
 For instructors: ${instructorPage}
 ${signInText(server)}${lti.value === null ? '' : ltiStartupText(lti.value)}
-Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Press Ctrl+C to stop the server.`);
+Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Keep this window open. Press Ctrl+C to stop the server.`);
     if (hasPrompt()) void offerPasswordReset(process.stdin, options, output);
     if (options.open) await openBrowser(instructorPage);
     return exitCodes.ok;

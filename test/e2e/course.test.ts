@@ -270,7 +270,7 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   await page.getByText(`-LocalPort ${new URL(server.url).port} `).waitFor();
   await expectClean(page, 'firewall advice');
   await Promise.all([trainee.waitForResponse(/course\/current$/), joinClass(trainee, server, pin, 'Ada')]);
-  await firewallHelp.waitFor({ state: 'hidden' });
+  await tabAndPress(firewallHelp);
   await button(page, /^Start next: Lab 1/).click();
   await trainee.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await button(trainee, /hand/i).click();

@@ -40,7 +40,7 @@ export function ClassDashboard({
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassHeader snapshot={snapshot} />
-        {snapshot.desks.length === 0 && <FirewallHelp />}
+        <FirewallHelp joined={snapshot.desks.length} />
         <ApiErrorNotice problem={problem} />
         {parent === undefined && <UndeliveredGradesNotice classId={snapshot.class.id} />}
         <ClassToolbar snapshot={snapshot} seats={seats} />

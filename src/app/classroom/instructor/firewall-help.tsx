@@ -2,9 +2,10 @@ import { useTranslation } from 'react-i18next';
 
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|\[::1\])$/;
 
-/** Says what to ask of the firewall's administrator. Show it while nobody has joined. */
-export function FirewallHelp() {
+/** Says what to ask of the firewall's administrator. One who has joined can be the instructor's own test. */
+export function FirewallHelp({ joined }: { readonly joined: number }) {
   const { t } = useTranslation('class');
+  if (joined > 1) return null;
   const { hostname, protocol, port: explicitPort } = location;
   const port = explicitPort || (protocol === 'https:' ? '443' : '80');
   return (

@@ -55,7 +55,7 @@ export function TeachPage({ gradebook, send }: CoursePageProps) {
         subject={formatExpiry(course)}
         attendance={formatAttendance(rows)}
       />
-      {!rows.some(({ hasJoined }) => hasJoined) && <FirewallHelp />}
+      <FirewallHelp joined={rows.filter(({ hasJoined }) => hasJoined).length} />
       <div className="class-tools">
         <PresenterButton courseId={course.id} />
         <ActionButton kind="primary" onPress={proceed}>

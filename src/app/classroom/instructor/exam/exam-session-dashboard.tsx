@@ -59,7 +59,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
             count: candidates.filter(({ attempt = 1 }) => attempt === 1).length,
           })}
         />
-        {candidates.length === 0 && <FirewallHelp />}
+        <FirewallHelp joined={candidates.length} />
         <ApiErrorNotice problem={problem} />
         {course === undefined && <UndeliveredGradesNotice classId={classId} />}
         <SessionDetails overview={overview} />
