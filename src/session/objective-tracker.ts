@@ -147,7 +147,8 @@ function objectiveViews(
   const { objectives } = world.goal;
   const met = new Map(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [[id, metAt]])));
   // A group that is being moved is offline for a moment, which is no reason for a warning.
-  const isMoving = listWork(world).some(({ kind }) => kind === 'online' || kind === 'offline');
+  const isMoving =
+    objectives.some(isUndone) && listWork(world).some(({ kind }) => kind === 'online' || kind === 'offline');
   return objectives.map((objective) => {
     const needsWork = isUndone(objective) && !isMoving;
     const { id, metAt, after, predicate } = objective;

@@ -25,9 +25,13 @@ export function applyAppearance(appearance: Appearance, root: HTMLElement = docu
   root.style.fontSize = appearance.textScale === 1 ? '' : `${appearance.textScale * 100}%`;
 }
 
+/** The racks ask on every frame, and one query follows later changes of the setting. */
+let motionQuery: MediaQueryList | undefined;
+
 /** Whether reduced motion is enabled in the game or in the operating system. */
 export function isMotionReduced(root: HTMLElement = document.documentElement): boolean {
-  return root.dataset.motion === 'reduced' || matchMedia('(prefers-reduced-motion: reduce)').matches;
+  motionQuery ??= matchMedia('(prefers-reduced-motion: reduce)');
+  return root.dataset.motion === 'reduced' || motionQuery.matches;
 }
 
 function setOrRemove(root: HTMLElement, name: string, value: string): void {

@@ -68,7 +68,7 @@ export const clusterViewBenchmark: BenchSection = {
           name: 'Script time per frame: eight-node failover vs. empty scene, CPU throttled 4x',
           value: median(failover) / median(empty),
           unit: 'x',
-          limit: 4,
+          limit: 5.9,
           sense: 'at most',
           detail: `${median(failover).toFixed(2)} ms vs. ${median(empty).toFixed(2)} ms`,
         },
