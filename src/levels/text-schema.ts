@@ -80,7 +80,7 @@ export const levelTextSchema = z.strictObject({
     )
     .optional()
     .describe(
-      'The tickets that users submit one minute after a fault or colleague action, keyed by fault, action or variant ID. An action in the first second has its ticket immediately.',
+      'The tickets, keyed by fault, action or variant ID. Users submit one a minute after a fault. A colleague action, or a fault in the first second, has its ticket immediately.',
     ),
   tempting: z
     .record(z.string(), paragraph)
