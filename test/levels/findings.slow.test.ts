@@ -77,7 +77,7 @@ describe('the first finding names the mistake, and not what followed from it (F1
     ['12', 'dismounts-first', 'overrun.dismountStore', /Prepare everything/],
     ['16', 'one-owner-only', 'step.setResourceProperties', /Disk S:/],
     ['21', 'one-step-ahead', 'weakness.noAntiAffinity', /caused avoidable downtime/],
-    ['23', 'takes-a-local-quorum', 'deadEnd.createCluster', /could not be completed/],
+    ['23', 'takes-a-local-quorum', 'step.setQuorum', /quorum.*Q:/],
     ['43', 'deletes-logs', 'mailLoss.deletedLogs', /Move logs instead/],
     ['44', 'restores-in-place', 'step.moveDataFile', /service sooner/],
     ['51', 'one-feed', 'missing.powerFeeds', /different power feeds/],

@@ -73,15 +73,17 @@ describe('level 50', () => {
   });
 
   it.each([
-    [30_000, 0],
-    [90_000, 1],
-  ])('after a repair at %i ms, sends %i tickets', (at, count) => {
+    [0, 30_000, 1],
+    [10_000, 30_000, 0],
+    [10_000, 90_000, 1],
+  ])('for a fault at %i ms that is repaired %i ms later, sends %i tickets', (start, at, count) => {
     const session = startVariant(LEVEL, 'web-hangs');
     session.advanceTo(ms(at));
     session.submit({ type: 'restartIis', node: 'WEB2' });
     session.advanceTo(ms(minutes(3)));
     const { events, now } = session.frame().world;
-    expect(listFaultsDueForTicket(events, now)).toHaveLength(count);
+    const later = events.map((event) => ({ ...event, at: ms(event.at + start) }));
+    expect(listFaultsDueForTicket(later, now)).toHaveLength(count);
   });
 
   it('reports no automatic recovery after a move that cannot fix the SSL setting', () => {

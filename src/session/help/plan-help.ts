@@ -51,6 +51,13 @@ function isNoWorse(one: Outcome, other: Outcome): boolean {
   return one.open <= other.open && (extraDowntime || one.trial.steps.length - other.trial.steps.length) <= 0;
 }
 
+const countRepairs = ({ trial }: Outcome): number =>
+  trial.steps.filter(({ purpose }) => purpose.kind === 'repair').length;
+
+/** Leaving out steps saves nothing if repairs must take their place. */
+const isShortcut = (shorter: Outcome, whole: Outcome): boolean =>
+  isNoWorse(shorter, whole) && (!whole.isWon || countRepairs(shorter) <= countRepairs(whole));
+
 class Search {
   /** The work that all trials so far have taken. */
   spent = 0;
@@ -113,7 +120,7 @@ class Search {
         });
       const whole = playWith([]);
       const shorter = isEnough === isPerfect ? this.playWithoutMetSteps(session, route, solution) : null;
-      const plain = shorter !== null && isNoWorse(shorter, whole) ? shorter : whole;
+      const plain = shorter !== null && isShortcut(shorter, whole) ? shorter : whole;
       // What is broken now should be repaired now, unless that only adds steps.
       const early = isEnough === isPerfect ? listPostponedRepairs(session, plain) : [];
       const eager = early.length > 0 ? playWith(early) : plain;
