@@ -63,6 +63,8 @@ it('the game starts offline after one visit, and a new build does not break an o
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
     if (name.endsWith('.webp')) rmSync(join(folder, name));
   const page = await newPage(await workerBrowser(), { keepsGame: true });
+  const missing: string[] = [];
+  page.on('response', (response) => response.status() === 404 && missing.push(response.url()));
   await page.goto(`${site.url}#/`);
   const ready = page.getByText('Ready for offline use');
   await page.getByRole('link', { name: 'Settings' }).waitFor();
@@ -73,7 +75,8 @@ it('the game starts offline after one visit, and a new build does not break an o
   deploy('Next', /^settings-screen.*\.js$/);
   await page.getByRole('link', { name: 'Settings' }).click();
   await page.getByRole('heading', { name: 'Settings' }).waitFor();
-  expect(pageProblems(page).filter((problem) => !problem.includes('.webp'))).toEqual([]);
+  expect(missing.filter((url) => !url.endsWith('.webp'))).toEqual([]);
+  expect(pageProblems(page).filter((problem) => !problem.includes('status of 404'))).toEqual([]);
   await page.goto('about:blank');
   const answer = await page.goto(`${site.url}#/course`);
   expect(await answer?.text()).toContain('<title>Next</title>');
