@@ -19,15 +19,16 @@ export function IisManager(props: ConsoleProps): ReactNode {
   return hasFrontEndSite(props.world, props.node) ? <FrontEndSite {...props} /> : <BackEndSites {...props} />;
 }
 
+/** The default site is stopped on a cluster node, but a certificate can be installed there at any time. */
+const DEFAULT_SITE: WebSite = { id: 'Default Web Site', icon: 'server', address: null, hostHeaders: [] };
+
 /** Lists the Web sites of the EVSs on a node and edits them in the metabase (I-46). */
 function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-esm', 'consoles-windows']);
   const commands = useCommands(session, node);
   const [openId, setOpenId] = useState<string | null>(null);
   const listProps = useSiteListProps(node, commands, () => commands.submit({ type: 'restartIis', node }));
-  // The default site is stopped on a cluster node, but a certificate can be installed there at any time.
-  const defaultSite: WebSite = { id: t('iis.stoppedSite'), icon: 'server', address: null, hostHeaders: [] };
-  const sites = [defaultSite, ...listWebSites(world, node)];
+  const sites = [DEFAULT_SITE, ...listWebSites(world, node)];
   const openSite = sites.find(({ id }) => id === openId);
   // Close the sheet if its site stops or moves, so that it does not reopen when the site returns.
   if (openId !== null && openSite === undefined) setOpenId(null);
@@ -37,7 +38,12 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
       onPlace={() => setOpenId(null)}
       rows={sites}
       columns={[
-        { id: 'site', label: t('iis.description'), text: ({ id }) => id, width: 180 },
+        {
+          id: 'site',
+          label: t('iis.description'),
+          text: (site) => (site === DEFAULT_SITE ? t('iis.stoppedSite') : site.id),
+          width: 180,
+        },
         {
           id: 'address',
           label: t('protocolSheet.address'),
@@ -47,7 +53,7 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
         {
           id: 'headers',
           label: t('hostHeaders.list'),
-          text: (site) => (site === defaultSite ? '' : formatHostHeaders(site)),
+          text: (site) => (site === DEFAULT_SITE ? '' : formatHostHeaders(site)),
         },
       ]}
       onOpen={setOpenId}
@@ -63,7 +69,7 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
       {openSite === undefined ? null : (
         <WebSiteSheet
           site={openSite}
-          isDefault={openSite === defaultSite}
+          isDefault={openSite === DEFAULT_SITE}
           world={world}
           node={node}
           commands={commands}
