@@ -24,8 +24,8 @@ export interface ProductionEvents {
   /** The colleague has taken the virtual servers offline, to test a change or to roll it back. */
   'year.workStarted': { minutes: number };
   'year.workEnded': { proposal: string };
-  /** The trainee has brought a virtual server online during the test. */
   'year.requestExpired': { proposal: string };
+  /** The trainee has brought a virtual server online during the test. */
   'year.workAborted': { proposal: string };
   'year.workOvertaken': { proposal: string };
   /** The change has caused a fault, and the colleague offers a rollback. */
