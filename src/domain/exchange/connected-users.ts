@@ -16,18 +16,19 @@ export interface EvsUserCounts {
   readonly users: number;
 }
 
+const listEvsOnNode = (world: World, node: NodeId): readonly ExchangeVirtualServer[] =>
+  rows(world, 'evs').filter(({ group }) => world.entities.group[group]?.owner === node);
+
 /**
  * Returns user counts for each EVS that a node owns. A hung or failed EVS is listed with no connected users.
  */
 export function listEvsUserCountsOnNode(world: World, node: NodeId): readonly EvsUserCounts[] {
-  return rows(world, 'evs')
-    .filter(({ group }) => world.entities.group[group]?.owner === node)
-    .map(({ id, name, users }) => ({
-      evs: id,
-      name,
-      users,
-      connected: mailServiceState(world, id) === 'up' ? users - countAffectedEvsUsers(world, id) : 0,
-    }));
+  return listEvsOnNode(world, node).map(({ id, name, users }) => ({
+    evs: id,
+    name,
+    users,
+    connected: mailServiceState(world, id) === 'up' ? users - countAffectedEvsUsers(world, id) : 0,
+  }));
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
@@ -38,9 +39,10 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
  */
 export function isHostSaturated(world: World, evs: ExchangeVirtualServer): boolean {
   const { connectionLimit, cpuAtLimit, cpuIdle, cpuJob, cpuSaturated } = serverLoadParameters;
-  if (sum(rows(world, 'evs').map(({ users }) => users)) <= connectionLimit) return false;
   const node = world.entities.node[world.entities.group[evs.group]?.owner ?? 'node:'];
   if (node === undefined) return false;
+  // This runs after every event, and counting connected users is much slower than counting all of them.
+  if (sum(listEvsOnNode(world, node.id).map(({ users }) => users)) <= connectionLimit) return false;
   const users = sum(listEvsUserCountsOnNode(world, node.id).map(({ connected }) => connected));
   const jobs = runningJobs(world, node).map(({ jobKind }) => cpuJob[jobKind]);
   const cpu =
