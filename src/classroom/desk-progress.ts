@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import type { DesignScores, Weakness } from '#domain';
+import type { Command, DesignScores, Weakness } from '#domain';
 import {
   countAllAffectedUsers,
   countScoredUsers,
@@ -8,6 +8,7 @@ import {
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
+import type { CommandLogEntry } from '#kernel';
 import { readonlyArray, readonlyObject, unchecked } from '#schema';
 import {
   fullLog,
@@ -51,6 +52,10 @@ export const deskProgressSchema = readonlyObject({
   year: z.exactOptional(unchecked<YearProgress>()),
 });
 export type DeskProgress = z.infer<typeof deskProgressSchema>;
+
+/** Whether the instructor acted on the trainee's behalf, rather than injecting or withdrawing a fault. */
+export const isInstructorHelp = ({ actor, command }: CommandLogEntry<Command>): boolean =>
+  actor === 'instructor' && command.type !== 'injectFault' && !('withdraws' in command);
 
 const progressReaders = {
   downtime: getLabProgress,
@@ -107,10 +112,7 @@ function getLabProgress(session: Session): DeskProgress {
     objective: open?.id ?? null,
     met: met.size,
     objectives: objectives.length,
-    helped: fullLog(session).filter(
-      ({ actor, command }) =>
-        actor === 'instructor' && command.type !== 'injectFault' && !('withdraws' in command),
-    ).length,
+    helped: fullLog(session).filter(isInstructorHelp).length,
     ...(isWrappingUp(world) &&
       (getLevelActivity(session.level).hasDiagnosis ? { isWrappingUp: true } : { isHandingOver: true })),
     ...(weaknesses.length > 0 && { weaknesses }),

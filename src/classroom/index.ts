@@ -81,7 +81,7 @@ export {
 export { Desk, getAttemptNumber, type RestartKind, type SavedDeskState } from './desk.ts';
 export { DeskConnection } from './desk-connection.ts';
 export type { Socket, SocketHost } from './desk-connection-machine.ts';
-export { type DeskProgress, getDeskProgress, getScoreKind } from './desk-progress.ts';
+export { type DeskProgress, getDeskProgress, getScoreKind, isInstructorHelp } from './desk-progress.ts';
 export {
   attemptStatus,
   type DeskStatus,

@@ -1,10 +1,10 @@
-import type { LogEntry, ReportedDeskState } from '#classroom';
+import { isInstructorHelp, type LogEntry, type ReportedDeskState } from '#classroom';
 import { mergeAnswerKeys } from '#session';
 import { isStarted } from './store/checkpoints.ts';
 
-/** The browser starts real-time mode before the briefing, so that command is not the trainee's doing. */
-const isTraineeAction = ({ actor, command }: LogEntry): boolean =>
-  actor !== 'instructor' && command.type !== 'startRealTime';
+/** An injected fault is not work on the lab, nor is real-time mode, which the browser starts before the briefing. */
+const isWork = (entry: LogEntry): boolean =>
+  entry.actor === 'instructor' ? isInstructorHelp(entry) : entry.command.type !== 'startRealTime';
 
 /**
  * Completes a desk's report with what must outlast an undo or a change of browser.
@@ -27,7 +27,7 @@ export function nextDeskState(
     hints,
     changed: isUnchanged ? previous.changed : reported.heard,
     finished: reported.isFinished ? (firstFinished ?? reported.heard) : undefined,
-    isStarted: reported.now > 0 || entries.some(isTraineeAction) || (isSameRound && isStarted(previous)),
+    isStarted: reported.now > 0 || entries.some(isWork) || (isSameRound && isStarted(previous)),
     hasSeenAnswer: reported.hasSeenAnswer || (isSameSeed && previous.hasSeenAnswer) || undefined,
     seenAnswers: mergeAnswerKeys(previous?.seenAnswers, reported.seenAnswers),
   };

@@ -11,7 +11,7 @@ export interface Checkpoint {
   readonly result: AttemptResult | null;
 }
 
-/** Whether the trainee has acted or run the clock. States from earlier releases do not record it. */
+/** Whether the run has any work, or its clock has run. States from earlier releases do not record it. */
 export const isStarted = (state: ReportedDeskState): boolean =>
   state.isStarted ?? (state.now > 0 || state.seq > 0);
 

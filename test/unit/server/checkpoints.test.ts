@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ReportedDeskState } from '#classroom';
+import type { LogEntry, ReportedDeskState } from '#classroom';
 import { nextDeskState } from '../../../src/server/desk-state.ts';
 import { selectCheckpoints } from '../../../src/server/store/checkpoints.ts';
 
@@ -37,4 +37,15 @@ it('keeps the last change of each minute, so that a due date finds the figures o
 
 it('keeps the hints of an attempt that continues in another browser', () => {
   expect(listCheckpoints([1, 600, 2], [20, 9000, 0], [70, 9500, 0]).at(-1)).toEqual([20, 9000, 2]);
+});
+
+it.each([
+  ['trainee', 'pressPower', true],
+  ['instructor', 'pressPower', true],
+  ['instructor', 'injectFault', false],
+  ['trainee', 'startRealTime', false],
+])('before the clock has run, the %s’s %s command starts the run: %s', (actor, type, isStarted) => {
+  const reported = { attempt: 1, seq: 1, now: 0, hints: 0 } as ReportedDeskState;
+  const entry = { seq: 1, at: 0, actor, command: { type } } as LogEntry;
+  expect(nextDeskState(null, reported, [entry])).toMatchObject({ isStarted });
 });
