@@ -58,7 +58,7 @@ export const FOLDERS = {
   consoles: {
     imports: ['ui', 'i18n', 'content', 'prompt', 'session', 'domain/selectors', 'kernel/time'],
     types: ['domain', 'levels'],
-    npm: ['react', '@xstate/react', 'react-i18next'],
+    npm: ['react', '@xstate/react', 'react-i18next', 'copy-to-clipboard'],
   },
   'cluster-view': { imports: ['domain/selectors', 'kernel/time'], types: ['domain', 'levels'], npm: [] },
   'rack/model': { imports: ['domain/selectors'], types: ['session', 'domain'], npm: ['xstate'] },
@@ -110,6 +110,7 @@ export const FOLDERS = {
       'yaml',
       'zod',
       'lean-qr',
+      'copy-to-clipboard',
       'ts-fsrs',
       '@fontsource',
     ],

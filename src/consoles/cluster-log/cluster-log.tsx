@@ -1,3 +1,4 @@
+import copy from 'copy-to-clipboard';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
@@ -182,14 +183,4 @@ function findNext(log: ClusterLogState, search: SearchQuery, startsAtMs: number)
   if (found === null) return null;
   log.select(found.id);
   return textOf(found);
-}
-
-/** Copies text and returns whether it succeeded. The clipboard is available only in a secure context. */
-async function copy(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
 }

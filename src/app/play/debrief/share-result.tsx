@@ -1,12 +1,11 @@
 import { levelIndex } from 'virtual:levels';
-import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatDuration, formatNumber } from '#i18n';
 import { getLevelActivity, type Session } from '#session';
 import { type ModeId, modes } from '../../game/modes.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
+import { CopyButton } from '../../shell/controls/copy-button.tsx';
 import { TextArea } from '../../shell/controls/input.tsx';
 import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { useLevelTitle } from '../../shell/level-title.ts';
@@ -16,8 +15,6 @@ import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 export function ShareResultCard({ session, mode }: { readonly session: Session; readonly mode: ModeId }) {
   const { t } = useTranslation(['debrief', 'app']);
   const title = useLevelTitle(session.level.id);
-  const field = useRef<HTMLTextAreaElement>(null);
-  const [isCopied, setCopied] = useState(false);
   const report = session.report();
   // A link to a custom level would not work in another browser.
   if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
@@ -34,20 +31,12 @@ export function ShareResultCard({ session, mode }: { readonly session: Session; 
         duration: formatDuration(report.endedAtMs),
       });
   const text = [`Cluster Room · ${title}`, result, link.href].join('\n');
-  const copy = () => {
-    field.current?.select();
-    // The Clipboard API is unavailable over plain HTTP.
-    setCopied(document.execCommand('copy'));
-  };
   return (
     <Card as="section" className="debrief-card" aria-labelledby="share">
       <h2 id="share">{t('debrief:share.title')}</h2>
       <p className="app-text">{t('debrief:share.body')}</p>
-      <TextArea ref={field} aria-labelledby="share" readOnly rows={4} value={text} />
-      <div className="app-row">
-        <ActionButton onPress={copy}>{t('debrief:share.copy')}</ActionButton>
-        <span role="status">{isCopied && t('debrief:share.copied')}</span>
-      </div>
+      <TextArea aria-labelledby="share" readOnly rows={4} value={text} />
+      <CopyButton text={text}>{t('debrief:share.copy')}</CopyButton>
     </Card>
   );
 }

@@ -1,3 +1,4 @@
+import copy from 'copy-to-clipboard';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
@@ -75,7 +76,7 @@ function PlanValue({ value }: { readonly value: string }) {
         className="plan-copy"
         aria-label={t('room:plan.copy', { text })}
         title={t('room:plan.copy', { text })}
-        onPress={({ target }) => void copy(text, target, t('room:plan.copied', { text }))}
+        onPress={({ target }) => void copyValue(text, target, t('room:plan.copied', { text }))}
       >
         {text}
       </PlainButton>
@@ -84,11 +85,7 @@ function PlanValue({ value }: { readonly value: string }) {
 }
 
 /** Copies text to the clipboard. If access is denied, selects the text so it can be copied manually. */
-async function copy(text: string, element: Element, copied: string): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(text);
-    showNotice('done', copied);
-  } catch {
-    getSelection()?.selectAllChildren(element);
-  }
+async function copyValue(text: string, element: Element, copied: string): Promise<void> {
+  if (await copy(text)) showNotice('done', copied);
+  else getSelection()?.selectAllChildren(element);
 }
