@@ -66,6 +66,18 @@ async function createClassAsInstructor(address: string): Promise<Page> {
   return page;
 }
 
+/** An insecure origin cannot read the clipboard, so the link is pasted into a message that is not sent. */
+async function copyJoinLink(page: Page): Promise<string> {
+  await button(page, 'Copy join link').click();
+  await page.getByText('Copied.').waitFor();
+  await button(page, 'Send message').click();
+  const field = page.getByLabel('Message', { exact: true });
+  await field.press('Control+v');
+  const pasted = await field.inputValue();
+  await button(page, 'Cancel').click();
+  return pasted;
+}
+
 async function joinInBrowser(joinUrl: string, name: string): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(joinUrl);
@@ -166,6 +178,10 @@ async function checkClassResults(page: Page, all: number): Promise<void> {
     .getByRole('img', { name: /^Time axis from/ })
     .getByText('0:00:00')
     .waitFor();
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /^=Anna.*Still at “.+” \(objectives met: 0 of \d\)/ })
+    .waitFor();
   expect(await findScreenProblems(page, 'class debrief')).toEqual([]);
   await page.getByRole('checkbox', { name: 'Compare =Anna with another trainee' }).check();
   await page.getByRole('checkbox', { name: 'Compare Desk 1 with another trainee' }).check();
@@ -180,6 +196,7 @@ it('a class loses no data when the server is killed or a seat moves to another c
   const address = `${server.url.replace('127.0.0.1', HOST)}/`;
   const page = await createClassAsInstructor(address);
   const pin = ((await page.locator('.class-pin').textContent()) ?? '').replace(/\s/g, '');
+  expect(await copyJoinLink(page)).toBe(`${address}#/class/${pin}`);
   const desks: Page[] = [];
   for (const name of NAMES) {
     const desk = await joinInBrowser(`${address}#/class/${pin}`, name);

@@ -278,6 +278,8 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
     .getByRole('region', { name: /^Progress in Lab 1/ })
     .getByText(/^Ada .*Prepare NODE2/)
     .waitFor();
+  await page.getByRole('link', { name: 'Ada', exact: true }).click();
+  await page.getByRole('link', { name: 'Back to Teach' }).click();
   await page.getByRole('link', { name: 'Ada', exact: true }).waitFor();
   await expectClean(page, 'teach');
   await button(page, 'Lower hand Ada').click();

@@ -1,7 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassSnapshot } from '#api';
-import { type DeskOverview, getCanceledCommandNumbers, rankDesks, withCompletedAttempt } from '#classroom';
+import {
+  type DeskOverview,
+  type DeskProgress,
+  getCanceledCommandNumbers,
+  getLevelStorageKey,
+  rankDesks,
+  withCompletedAttempt,
+} from '#classroom';
 import { formatNumber, selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -9,10 +16,12 @@ import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card, SectionCard } from '../../shell/controls/card.tsx';
 import { CheckboxField } from '../../shell/controls/choice.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { DashboardLink, TeachLink } from './back-links.tsx';
 import { ClassTimeAxis } from './class-time-axis.tsx';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
 import { ReviewList } from './findings/review-list.tsx';
+import { useObjectiveTitles } from './objective-titles.ts';
 import { OutageBar } from './outage-bar.tsx';
 import { RunComparison } from './run-comparison.tsx';
 import { listDebriefedDesks, type SeatRunSummary } from './seat-runs.ts';
@@ -31,7 +40,8 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
   const desks = listDebriefedDesks(snapshot.desks);
   const unverified = snapshot.desks.filter((desk) => withCompletedAttempt(desk).doubt !== null).length;
   const { runs, done, problem } = useSeatRuns(desks);
-  const completed = new Set(desks.flatMap(({ id, row }) => (row?.outcome === 'won' ? id : [])));
+  const progress = new Map(desks.map(({ id, row }) => [id, row]));
+  const titles = useObjectiveTitles(getLevelStorageKey(snapshot.class.settings));
   const endMs = Math.max(1, ...runs.map(({ endMs }) => endMs));
   const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
   const nameOf = (run: SeatRunSummary) =>
@@ -58,7 +68,8 @@ export function ClassDebrief({ snapshot }: { readonly snapshot: ClassSnapshot })
               run={run}
               endMs={endMs}
               name={nameOf(run)}
-              isCompleted={completed.has(run.id)}
+              progress={progress.get(run.id) ?? null}
+              titles={titles}
               isLatest={snapshot.desks.some(({ id, attempt }) => id === run.id && attempt === run.attempt)}
               classId={snapshot.class.id}
               isCompared={compared.includes(run.id)}
@@ -97,9 +108,10 @@ export function ClassDebriefHeader({ snapshot }: { readonly snapshot: ClassSnaps
         <h1>{t('debrief.title', { title })}</h1>
         {lab !== title && <p>{lab}</p>}
       </hgroup>
-      <LinkButton href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view: 'desks' })}>
-        {t('follow.back')}
-      </LinkButton>
+      <div className="app-row">
+        <DashboardLink classId={snapshot.class.id} />
+        <TeachLink settings={snapshot.class.settings} />
+      </div>
     </header>
   );
 }
@@ -132,21 +144,25 @@ function RunRow(props: {
   readonly endMs: number;
   readonly name: string;
   readonly classId: string;
-  readonly isCompleted: boolean;
+  readonly progress: DeskProgress | null;
+  /** The objectives' titles, by ID. */
+  readonly titles: Readonly<Record<string, string>>;
   /** Whether the run is its desk's current attempt. */
   readonly isLatest: boolean;
   readonly isCompared: boolean;
   readonly onCompareChange: (isOn: boolean) => void;
 }) {
   const { t } = useTranslation('class');
-  const { run, name, classId } = props;
+  const { run, name, classId, progress } = props;
   return (
     <li>
       <strong>{name}</strong>
       <OutageBar run={run} endMs={props.endMs} name={name} />
       <span className="desk-number">
         {t('debrief.lost', { value: formatNumber(run.lostUserMs / USER_MS_PER_MINUTE) })}
-        {!props.isCompleted && <small className="class-incomplete"> {t('debrief.incomplete')}</small>}
+        {progress?.outcome !== 'won' && (
+          <small className="class-incomplete"> {t('debrief.incomplete')}</small>
+        )}
       </span>
       <CheckboxField
         aria-label={t('debrief.compareOne', { name })}
@@ -166,7 +182,27 @@ function RunRow(props: {
         {t('debrief.whole')}
         <span className="u-hidden"> {name}</span>
       </LinkButton>
+      {progress && <RunRemarks progress={progress} titles={props.titles} />}
     </li>
+  );
+}
+
+/** Says where an unfinished run stopped and whether the instructor helped, which its downtime does not show. */
+function RunRemarks(props: {
+  readonly progress: DeskProgress;
+  readonly titles: Readonly<Record<string, string>>;
+}) {
+  const { t } = useTranslation('class');
+  const { outcome, objective, objectives, met, helped } = props.progress;
+  const title = outcome === 'won' ? undefined : props.titles[objective ?? ''];
+  if (title === undefined && helped === 0) return null;
+  return (
+    <small className="class-remarks">
+      {title !== undefined && (
+        <span className="class-incomplete">{t('debrief.stoppedAt', { title, met, all: objectives })}</span>
+      )}
+      {helped > 0 && t('debrief.helped', { count: helped })}
+    </small>
   );
 }
 

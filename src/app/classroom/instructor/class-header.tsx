@@ -2,9 +2,10 @@ import { useTranslation } from 'react-i18next';
 import type { ClassSnapshot } from '#api';
 import { selectTranslation } from '#i18n';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { CopyButton } from '../../shell/controls/copy-button.tsx';
 import { QrCode } from '../../shell/qr-code.tsx';
 
-/** Shows how to join the class: the URL, the PIN and a QR code that contains both. */
+/** Shows how to join the class: the URL, the PIN, and a link and a QR code that contain both. */
 export function JoinDetailsHeader(props: {
   readonly title: string;
   readonly pin: string;
@@ -12,6 +13,8 @@ export function JoinDetailsHeader(props: {
   readonly subject: string;
   /** The number of people who have joined, as text. */
   readonly attendance: string;
+  /** Omits the button, which an audience cannot use. */
+  readonly isProjected?: boolean;
 }) {
   const { t } = useTranslation('class');
   const { title, pin, subject, attendance } = props;
@@ -23,6 +26,11 @@ export function JoinDetailsHeader(props: {
         <p className="class-quiet">
           {subject} · <span>{attendance}</span>
         </p>
+        {!props.isProjected && (
+          <CopyButton size="small" text={address}>
+            {t('desk.copyLink')}
+          </CopyButton>
+        )}
       </div>
       <dl className="class-way">
         <div>
@@ -42,12 +50,19 @@ export function JoinDetailsHeader(props: {
 }
 
 /** The join details of a class. */
-export function ClassHeader({ snapshot }: { readonly snapshot: ClassSnapshot }) {
+export function ClassHeader({
+  snapshot,
+  isProjected = false,
+}: {
+  readonly snapshot: ClassSnapshot;
+  readonly isProjected?: boolean;
+}) {
   const { t, i18n } = useTranslation('class');
   const { settings, pin } = snapshot.class;
   const title = selectTranslation(settings.levelTitles, i18n.language) ?? settings.levelId;
   return (
     <JoinDetailsHeader
+      isProjected={isProjected}
       title={settings.title}
       pin={settings.parent?.coursePin ?? pin}
       subject={settings.year ? t('years.label', { title }) : title}

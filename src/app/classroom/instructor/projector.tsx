@@ -78,7 +78,7 @@ function ProjectorPage(
   return (
     <div className="app-screen">
       <main className={className} id="main" tabIndex={-1}>
-        <ClassHeader snapshot={props.snapshot} />
+        <ClassHeader snapshot={props.snapshot} isProjected />
         {props.children}
       </main>
     </div>

@@ -20,6 +20,7 @@ import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { ContributionsCard } from '../trainee/team/contributions-card.tsx';
+import { DashboardLink, TeachLink } from './back-links.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
 import { createWatchRequest, type WatchedDesk } from './watch-desk.ts';
@@ -59,8 +60,14 @@ function LiveDesk(props: DeskProps) {
   if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={props.classId} />;
   const { game, classId } = props;
   const aside = <WatchPanel {...props} problem={problem} />;
+  const back = (
+    <>
+      <DashboardLink classId={classId} />
+      <TeachLink settings={props.desk.seat.settings} />
+    </>
+  );
   if (getLevelActivity(game.session.level).layout === 'quarters')
-    return <WatchedYear game={game} aside={aside} back={<DashboardLink classId={classId} />} />;
+    return <WatchedYear game={game} aside={aside} back={back} />;
   return <GameLayout game={game} onRestart={() => {}} aside={aside} />;
 }
 
@@ -89,15 +96,6 @@ function NoSeat(props: {
   );
 }
 
-function DashboardLink({ classId, size }: { readonly classId: string; readonly size?: 'small' }) {
-  const { t } = useTranslation('class');
-  return (
-    <LinkButton size={size} href={hrefOf({ screen: 'trainer', classId, view: 'desks' })}>
-      {t('follow.back')}
-    </LinkButton>
-  );
-}
-
 function WatchPanel(props: DeskProps & { readonly problem: ApiError | null }) {
   const { t } = useTranslation('class');
   const { game, desk, classId, problem } = props;
@@ -117,6 +115,7 @@ function WatchPanel(props: DeskProps & { readonly problem: ApiError | null }) {
           {t(hasControl ? 'follow.giveBack' : 'follow.ask')}
         </ActionButton>
         <DashboardLink classId={classId} size="small" />
+        <TeachLink settings={desk.seat.settings} size="small" />
       </div>
     </section>
   );

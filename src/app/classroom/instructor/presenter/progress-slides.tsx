@@ -25,6 +25,7 @@ export function JoinSlide(props: { readonly gradebook: Gradebook; readonly subje
   return (
     <FittedBox className="presenter-join">
       <JoinDetailsHeader
+        isProjected
         title={course.settings.title}
         pin={course.pin}
         subject={props.subject}
