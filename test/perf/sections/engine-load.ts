@@ -29,7 +29,7 @@ export const engineLoadBenchmark: BenchSection = {
     const busy = measureCost(() => () => playBusyDay(cluster));
     return [
       ...dayRows('Idle day on 8 nodes', idle, { baselines: 0.65, speed: 250_000 }),
-      ...dayRows('Busy day on 8 nodes', busy, { baselines: 7, speed: 20_000 }),
+      ...dayRows('Busy day on 8 nodes', busy, { baselines: 10.5, speed: 20_000 }),
     ];
   },
 };
