@@ -1,4 +1,4 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Page, Route } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
@@ -127,6 +127,18 @@ describe('interface edge cases', () => {
     await page.context().close();
   });
 
+  it('a server screen that was selected while the racks were loading opens if their download fails', async () => {
+    const page = await newPage(browser);
+    const download = new Promise<Route>((resolve) => void page.route('**/scene*.js', resolve));
+    await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
+    const screenButton = page.getByRole('button', { name: 'NODE1 screen' });
+    await screenButton.click();
+    await (await download).abort();
+    await page.locator('.kvm').waitFor();
+    expect(await screenButton.getAttribute('aria-pressed')).toBe('true');
+    await page.context().close();
+  });
+
   it('an action after the run has ended is rejected with a message', async () => {
     const level = loadLevel('17-two-at-work');
     if (!level.ok) throw new Error('the level cannot be loaded');
@@ -134,9 +146,10 @@ describe('interface edge cases', () => {
     session.advanceTo(ms(level.value.setup.deadlineMs - minutes(1)));
     const page = await sharedDesktopPage();
     await importRun(page, session);
+    // The wiring list takes the focus when it opens, which would close the speed menu.
+    await openWiringList(page);
     await setSpeed(page, '60×');
     await page.getByRole('link', { name: 'View debrief' }).waitFor();
-    await openWiringList(page);
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('The run has ended.').first().waitFor();
     expect(pageProblems(page)).toEqual([]);

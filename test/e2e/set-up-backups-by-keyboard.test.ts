@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
+import { waitForRacksOrList } from '../support/play/controls.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import {
@@ -108,6 +109,7 @@ async function testRestore(driver: UiDriver): Promise<void> {
 it('completes level 42 at par by keyboard alone (D-21, D-40, D-50)', async () => {
   const page = await sharedDesktopPage();
   await importRun(page, createSession({ level, seed: 1 }));
+  await waitForRacksOrList(page);
   const driver = createKeyboardDriver(page);
   await driver.openScreen('NODE1');
   await backUpAndSchedule(driver);

@@ -91,7 +91,8 @@ export function usePanes(game: Game, panels: VisiblePanels) {
     },
     onUnavailable: (error: RoomSceneError) => {
       setRacks(error);
-      setView('wiring');
+      // The trainee may have opened a server screen while the racks were loading.
+      setView((current) => (current === 'room' ? 'wiring' : current));
     },
   };
 }
