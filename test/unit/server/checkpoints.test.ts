@@ -40,11 +40,11 @@ it('keeps the hints of an attempt that continues in another browser', () => {
 });
 
 it.each([
-  ['trainee', 'pressPower', true],
-  ['instructor', 'pressPower', true],
+  ['trainee:ben', 'pressPowerButton', true],
+  ['instructor', 'pressPowerButton', true],
   ['instructor', 'injectFault', false],
-  ['trainee', 'startRealTime', false],
-])('before the clock has run, the %s’s %s command starts the run: %s', (actor, type, isStarted) => {
+  ['trainee:ben', 'startRealTime', false],
+])('before the clock has run, a command of %s (%s) starts the run: %s', (actor, type, isStarted) => {
   const reported = { attempt: 1, seq: 1, now: 0, hints: 0 } as ReportedDeskState;
   const entry = { seq: 1, at: 0, actor, command: { type } } as LogEntry;
   expect(nextDeskState(null, reported, [entry])).toMatchObject({ isStarted });

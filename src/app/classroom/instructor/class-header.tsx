@@ -26,16 +26,18 @@ export function JoinDetailsHeader(props: {
         <p className="class-quiet">
           {subject} · <span>{attendance}</span>
         </p>
-        {!props.isProjected && (
-          <CopyButton size="small" text={address}>
-            {t('desk.copyLink')}
-          </CopyButton>
-        )}
       </div>
       <dl className="class-way">
         <div>
           <dt>{t('desk.address')}</dt>
           <dd>{new URL('.', document.baseURI).href}</dd>
+          {!props.isProjected && (
+            <dd className="class-link">
+              <CopyButton size="small" text={address}>
+                {t('desk.copyLink')}
+              </CopyButton>
+            </dd>
+          )}
         </div>
         <div>
           <dt>{t('desk.pin')}</dt>

@@ -1,6 +1,6 @@
 import { describeCommand, describeDomainEvent, getFaultEndMessageParams } from '#content';
 import type { Command, DomainEvent } from '#domain';
-import { translate } from '#i18n';
+import { t, translate } from '#i18n';
 import type { CommandLogEntry } from '#kernel';
 
 /** Returns a localized description of an event. */
@@ -19,10 +19,14 @@ export function createEventFormatter(
     if (event.type !== 'command.accepted' && event.type !== 'command.refused')
       return describeDomainEvent(event, translate, getFaultEndMessageParams(event, events, translate));
     const loggedCommand = commandsBySeq.get(event.data.seq);
-    return describeDomainEvent(
+    const text = describeDomainEvent(
       event,
       translate,
       loggedCommand === undefined ? {} : { command: describeCommand(loggedCommand, translate) },
     );
+    const { cause } = event;
+    return cause.kind === 'command' && cause.actor === 'instructor'
+      ? t('debrief:byInstructor', { text })
+      : text;
   };
 }

@@ -75,20 +75,29 @@ export function nameFinding(finding: ReportedFinding): string {
   }
 }
 
+/** Returns the step that the run lacked, unless the trainee took it later or the finding is about a shared source. */
+function findMissingStep(finding: ReportedFinding): Command | null {
+  const wasTaken = finding.kind === 'lateStep' || finding.kind === 'repairOrder';
+  return 'step' in finding && !finding.sharedSource && !wasTaken ? finding.step : null;
+}
+
+const quote = (key: 'action' | 'step', command: Command | null): string =>
+  command === null ? '' : t(`courses:review.${key}`, { subject: describeCommand(command, translate) });
+
+/** Names the step that the run lacked. Returns an empty string if there is none, or if the finding's name has it. */
+export const describeMissingStep = (finding: ReportedFinding): string =>
+  finding.kind === 'omittedStep' || finding.kind === 'slowRecovery'
+    ? ''
+    : quote('step', findMissingStep(finding));
+
 /** Returns the sentences of the trainee's own debrief, without those that repeat the finding's name. */
 export function explainFinding(finding: ReportedFinding) {
-  const { fact: fullFact, advice } = describe(finding);
+  const { fact, advice } = describe(finding);
   const name = nameFinding(finding);
-  const quote = (key: 'action' | 'step', command: Command | null) =>
-    command === null ? '' : t(`courses:review.${key}`, { subject: describeCommand(command, translate) });
-  const isRepeat = finding.kind === 'unfixedCause' || fullFact === name;
-  const text = {
+  const newAdvice = name.includes(advice) ? '' : advice;
+  return {
     action: quote('action', finding.action),
-    fact: isRepeat ? '' : fullFact,
-    advice: name.includes(advice) ? '' : advice,
+    fact: finding.kind === 'unfixedCause' || fact === name ? '' : fact,
+    advice: findMissingStep(finding) === null ? newAdvice : describeMissingStep(finding),
   };
-  const wasTaken = finding.kind === 'lateStep' || finding.kind === 'repairOrder';
-  if (!('step' in finding) || finding.step === null || finding.sharedSource || wasTaken) return text;
-  const isNamed = finding.kind === 'omittedStep' || finding.kind === 'slowRecovery';
-  return { ...text, advice: isNamed ? '' : quote('step', finding.step) };
 }

@@ -8,7 +8,7 @@ import { Card } from '../../../shell/controls/card.tsx';
 import { localize } from '../../../shell/module-title.ts';
 import type { CommonFinding } from './common-findings.ts';
 import { MomentDialog } from './finding-moment.tsx';
-import { nameFinding } from './finding-name.ts';
+import { describeMissingStep, nameFinding } from './finding-name.ts';
 import type { TopicResult } from './topic-results.ts';
 
 interface CardProps {
@@ -64,8 +64,11 @@ export function FindingCard(
     occurrences.flatMap((one) => (one.isCorrected === isCorrected ? one.name : [])).join(', ');
   const others = occurrences.filter(({ finding }) => nameFinding(finding) !== title).length;
   const facts = [lab, others > 0 && t('review.similar', { count: others })].filter(Boolean);
+  // Runs with the same symptom can lack different steps.
+  const [step, ...otherSteps] = new Set(occurrences.map(({ finding }) => describeMissingStep(finding)));
   return (
     <ReviewCard title={title} slide={slide} onShow={() => setShown(true)}>
+      {step && otherSteps.length === 0 && <p>{step}</p>}
       <p>
         <strong>{t('review.trainees', { trainees: occurrences.length, count: participants })}</strong>
         {showsNames && listNames(false) !== '' && `: ${listNames(false)}`}

@@ -1,0 +1,35 @@
+import { beforeAll, expect, it } from 'vitest';
+import { initI18n, loadTranslations } from '#i18n';
+import { type Actor, minutes } from '#kernel';
+import { createSession, listFindingsAsItStands } from '#session';
+import { describeMissingStep } from '../../../src/app/classroom/instructor/findings/finding-name.ts';
+import { createEventFormatter } from '../../../src/app/play/debrief/event-formatter.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations();
+});
+
+/** Starts NODE2 in the first lab without connecting its network cable. */
+function startNodeAs(actor: Actor) {
+  const session = createSession({ level: getBuiltInLevel('00-first-five-minutes'), seed: 1 });
+  session.submit({ type: 'pressPowerButton', device: 'NODE2' }, actor);
+  session.advanceTo(minutes(5));
+  return session;
+}
+
+it('names the step that a stuck trainee omitted', () => {
+  const [finding = expect.fail()] = listFindingsAsItStands(startNodeAs('trainee:ben'));
+  expect(describeMissingStep(finding)).toMatch(/^The missing step is “Plug in a cable: NIC1 of NODE2/);
+});
+
+it.each([
+  ['trainee:ben', 'Press the power button: NODE2'],
+  ['instructor', 'Instructor: Press the power button: NODE2'],
+] as const)('describes an action of %s on the timeline', (actor, text) => {
+  const session = startNodeAs(actor);
+  const { events } = session.frame().world;
+  const event = events.findLast(({ type }) => type === 'command.accepted') ?? expect.fail();
+  expect(createEventFormatter(session.log(), events, String)(event)).toBe(text);
+});
