@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { initI18n, loadTranslations } from '#i18n';
 import { type Actor, minutes } from '#kernel';
-import { createSession, listFindingsAsItStands } from '#session';
+import { createSession, listFindingsAsItStands, type Session } from '#session';
 import { describeMissingStep } from '../../../src/app/classroom/instructor/findings/finding-name.ts';
 import { createEventFormatter } from '../../../src/app/play/debrief/event-formatter.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -19,6 +19,12 @@ function startNodeAs(actor: Actor) {
   return session;
 }
 
+function describeLastCommand(session: Session): string {
+  const { events } = session.frame().world;
+  const event = events.findLast(({ type }) => type === 'command.accepted') ?? expect.fail();
+  return createEventFormatter(session.log(), events, String)(event);
+}
+
 it('names the step that a stuck trainee omitted', () => {
   const [finding = expect.fail()] = listFindingsAsItStands(startNodeAs('trainee:ben'));
   expect(describeMissingStep(finding)).toMatch(/^The missing step is “Plug in a cable: NIC1 of NODE2/);
@@ -28,8 +34,12 @@ it.each([
   ['trainee:ben', 'Press the power button: NODE2'],
   ['instructor', 'Instructor: Press the power button: NODE2'],
 ] as const)('describes an action of %s on the timeline', (actor, text) => {
-  const session = startNodeAs(actor);
-  const { events } = session.frame().world;
-  const event = events.findLast(({ type }) => type === 'command.accepted') ?? expect.fail();
-  expect(createEventFormatter(session.log(), events, String)(event)).toBe(text);
+  expect(describeLastCommand(startNodeAs(actor))).toBe(text);
+});
+
+it('does not attribute the removal of a fault to an instructor, because the sandbox has none', () => {
+  const session = startNodeAs('trainee:ben');
+  const fault = { fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
+  for (const type of ['injectFault', 'healFault'] as const) session.submit({ type, ...fault }, 'instructor');
+  expect(describeLastCommand(session)).toMatch(/^(?!Instructor).*fault/i);
 });

@@ -10,7 +10,7 @@ import {
   listSiteDevices,
   storesOf,
 } from '#domain/selectors';
-import type { ActiveFault, Session } from '#session';
+import { type ActiveFault, getActor, type Session } from '#session';
 import type { FaultOffer } from './fault-offers.ts';
 
 const accepted: CommandResult = { ok: true, warnings: [] };
@@ -20,8 +20,7 @@ function submitAll(session: Session, commands: readonly Command[]): CommandResul
   for (const command of commands) {
     const result = session.query(command);
     if (!result.ok) return result;
-    const isFaultCommand = command.type === 'injectFault' || command.type === 'healFault';
-    session.submit(command, isFaultCommand ? 'instructor' : 'trainee:1');
+    session.submit(command, getActor(command));
   }
   return accepted;
 }
