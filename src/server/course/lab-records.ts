@@ -1,4 +1,4 @@
-import type { AttemptResult, ReportedDeskState } from '#classroom';
+import { type AttemptResult, OFFLINE_AFTER_MS, type ReportedDeskState } from '#classroom';
 import type { AttemptVerifier } from '../attempt-verifier.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -15,9 +15,6 @@ export interface LabRecord {
   readonly isUnstarted?: true;
   readonly state: ReportedDeskState;
 }
-
-/** A connected desk reports its status every 10 seconds. */
-const CONNECTED_MS = 30_000;
 
 /**
  * Reads the records of one seat or of a whole lab, by seat ID. A seat without any progress is omitted. An
@@ -50,7 +47,7 @@ export async function readLabRecords(
   const records = states.map(async ({ seat: id, body, past }): Promise<[string, LabRecord]> => {
     const state = fromJson(body);
     const { attempt, isFinished = false } = state;
-    const isAsking = state.isHandRaised && Date.now() - state.heard < CONNECTED_MS;
+    const isAsking = state.isHandRaised && Date.now() - state.heard <= OFFLINE_AFTER_MS;
     const status = {
       attempt,
       state,

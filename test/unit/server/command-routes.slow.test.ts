@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { CONTROL_LEASE_MS, Desk } from '#classroom';
+import { CONTROL_LEASE_MS, Desk, OFFLINE_AFTER_MS } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
 import { ControlLeases } from '../../../src/server/control-leases.ts';
@@ -157,4 +157,26 @@ it('an expired lease releases a requested desk once, even with two servers, and 
   expect(await renewAndWait(CONTROL_LEASE_MS - 1)).toEqual([]);
   expect(await renewAndWait(CONTROL_LEASE_MS - 1)).toEqual([]);
   expect(await renewAndWait(CONTROL_LEASE_MS)).toMatchObject([{ to: [anna.seat.id], lend: false }]);
+});
+
+it('the gradebook lists a raised hand only until the dashboard shows the trainee as offline', async () => {
+  const { trainer, url, store } = await startClass();
+  const course = await CourseClient.create(trainer, ['00-first-five-minutes']);
+  await course.setState(0, 'open');
+  const anna = await CourseTrainee.join(url, course.record.pin, 'Anna');
+  const { token } = await anna.enter(course.activities[0]);
+  const client = await DeskClient.open(url, token, { orders: [], have: 0, restarts: 0 });
+  client.desk.isHandRaised = true;
+  client.simulateActivity(1000);
+  const readState = () => store.state(client.seat.id);
+  await expect.poll(readState, { timeout: 10_000 }).toMatchObject({ isHandRaised: true, now: 1000 });
+  client.close();
+  const heard = (await readState())?.heard ?? 0;
+  onTestFinished(() => void vi.useRealTimers());
+  const isListedAfter = async (waitMs: number) => {
+    vi.setSystemTime(heard + waitMs);
+    return (await course.gradebook()).rows[0]?.cells[0]?.isHandRaised;
+  };
+  expect(await isListedAfter(OFFLINE_AFTER_MS)).toBe(true);
+  expect(await isListedAfter(OFFLINE_AFTER_MS + 2000)).toBeUndefined();
 });
