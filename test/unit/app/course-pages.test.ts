@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { adjustmentSchema, type CourseActivity, type GradingPolicy } from '#classroom';
+import { adjustmentSchema, type CourseActivity, type GradebookCell, type GradingPolicy } from '#classroom';
+import { initI18n, loadTranslations } from '#i18n';
 import { getAgenda } from '../../../src/app/classroom/instructor/course/agenda.ts';
 import { withExcusal } from '../../../src/app/classroom/instructor/course/excusals.ts';
 import { getActivityStage } from '../../../src/app/classroom/trainee/activity-stage.ts';
+import { listGradeNotes } from '../../../src/app/classroom/trainee/grade-text.ts';
 
 const lab = (
   state: CourseActivity['state'],
@@ -68,4 +70,17 @@ it('excusing a trainee keeps their other exceptions, and the reason for an overr
   const grade = { status: 'overridden', percent: 60, history: [{ ...kept, at: 1, by: 'admin' }] } as const;
   expect(adjustmentSchema.parse(withExcusal(grade, true, 'Ill'))).toEqual({ ...kept, isExcused: true });
   expect(withExcusal(undefined, true, 'Ill')).toEqual({ isExcused: true, reason: 'Ill' });
+});
+
+it('an ungraded lab is neither passed nor failed, but an ungraded exam is', async () => {
+  await initI18n('en');
+  await loadTranslations();
+  const score = { points: 0, medal: 'none' } as const;
+  const attempts = [{ attempt: 1, simVersion: 1, row: null, doubt: null, score, faults: 0, hints: 0 }];
+  const cell: GradebookCell = { seat: '', attempts, attempt: 1, counted: 1, percent: 0 };
+  const paper = { ...cell, attempts: [], exam: { points: 0, isPassed: false, endedAt: 1 } };
+  const ungraded = { status: 'ungraded', percent: 0 } as const;
+  expect(listGradeNotes({ kind: 'lab' }, cell, { status: 'graded', percent: 0 })).toEqual(['not passed']);
+  expect(listGradeNotes({ kind: 'lab' }, cell, ungraded)).toEqual([]);
+  expect(listGradeNotes({ kind: 'exam' }, paper, ungraded)).toEqual(['not passed']);
 });

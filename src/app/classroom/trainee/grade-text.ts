@@ -95,10 +95,9 @@ export function listGradeNotes(
   const isCalculated = adjustment.override === undefined && !grade?.isKept && !grade?.isResultPending;
   const counted = kind === 'lab' && cell !== null && isCalculated && getCountedAttempt(cell);
   const hasResult = cell !== null && isCalculated && (counted || typeof cell.exam === 'object');
+  const canFail = assessment === undefined && (kind !== 'lab' || grade?.status !== 'ungraded');
   return [
-    hasResult &&
-      assessment === undefined &&
-      t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
+    hasResult && canFail && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
     counted && counted.row?.year?.isRelaxed === true && t('class:years.relaxed'),
     counted &&
