@@ -98,6 +98,9 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await anna.close();
   expect(await findScreenProblems(instructor, 'attempts')).toEqual([]);
   await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');
+  await instructor.getByRole('heading', { name: 'Run not finished' }).waitFor();
+  await instructor.getByText('This debrief is written for the trainee').waitFor();
+  expect(await findScreenProblems(instructor, 'unfinished-attempt')).toEqual([]);
   await instructor.getByRole('link', { name: 'Close debrief for Anna (attempt 1)' }).press('Enter');
   const [file] = await Promise.all([instructor.waitForEvent('download'), press(instructor, 'Export CSV')]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(

@@ -20,21 +20,25 @@ interface Props {
   readonly back: ReactNode;
   /** The controls that replace the retry buttons in a class. */
   readonly classControls: ReactNode;
+  /** Whether an instructor is reading a trainee's debrief. */
+  readonly isWatched: boolean;
 }
 
 /** Shows the outcome, the medal, and what the trainee can do next. */
-export function DebriefHeader({ session, report, back, classControls }: Props) {
+export function DebriefHeader({ session, report, back, classControls, isWatched }: Props) {
   const { t } = useTranslation('debrief');
   const { outcome, medal } = report;
   const resumeRoute = useResumeRoute(session);
+  const canResume = outcome === 'running' && back === undefined;
   return (
     <DebriefHeading
       level={session.level}
-      title={t(`outcome.${outcome}`)}
+      title={t(outcome === 'running' && !canResume ? 'outcome.unfinished' : `outcome.${outcome}`)}
+      summary={isWatched && <p className="debrief-when">{t('watched')}</p>}
       medal={outcome === 'won' ? medal : null}
     >
       {back}
-      {outcome === 'running' && back === undefined && (
+      {canResume && (
         <LinkButton kind="primary" href={hrefOf(resumeRoute)}>
           {t('actions.goOn')}
         </LinkButton>

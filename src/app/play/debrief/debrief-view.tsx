@@ -114,6 +114,7 @@ function LabDebrief(props: DebriefViewProps) {
           report={report}
           back={back}
           classControls={classRun && <>{classRun.retry}</>}
+          isWatched={mode === 'watch'}
         />
         {classRun?.panel}
         <div className="debrief-lead">
