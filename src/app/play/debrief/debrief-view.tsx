@@ -2,7 +2,7 @@ import { Suspense, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { eventsSinceRunStart } from '#domain/selectors';
+import { eventsSinceRunStart, listCauseComponents } from '#domain/selectors';
 import { ms } from '#kernel';
 import { getLevelActivity, listFixes } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
@@ -89,8 +89,10 @@ function LabDebrief(props: DebriefViewProps) {
   const replays = useBackgroundReplays(session);
   const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
   const { reference } = replays;
-  const nameCause = (id: string) =>
-    findings?.flatMap((one) => (one.cause.id === id ? formatCauseName(one) : []))[0] ?? id;
+  const nameCause = (id: string) => {
+    const cause = world.goal.incident?.causes.find((one) => one.id === id);
+    return cause === undefined ? id : formatCauseName({ cause, components: listCauseComponents(cause) });
+  };
   const run = { session, world, report, titleOf, nameCause };
   useFindingHistory(run, replays.search, isSolo && back === undefined);
   const fixes = useMemo(() => (report.medal === 'gold' ? listFixes(session) : []), [session, report]);
