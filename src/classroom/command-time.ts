@@ -1,6 +1,6 @@
 import { computeClassClockState } from './class-clock.ts';
 import type { ClassRecord, ClassSettings } from './class-record.ts';
-import { OFFLINE_AFTER_MS } from './desk-status.ts';
+import { isDeskConnected } from './desk-status.ts';
 import type { InstructorCommand } from './messages.ts';
 
 /** The parts of a class that determine how its simulated time passes. */
@@ -20,7 +20,7 @@ interface ReportedTime {
  */
 export function getTypicalSimulatedTime(desks: readonly ReportedTime[], serverNow: number): number {
   const playing = desks.filter(
-    ({ now, heard, isFinished }) => now > 0 && isFinished !== true && serverNow - heard <= OFFLINE_AFTER_MS,
+    ({ now, heard, isFinished }) => now > 0 && isFinished !== true && isDeskConnected(heard, serverNow),
   );
   const times = (playing.length > 0 ? playing : desks).map(({ now }) => now).toSorted((a, b) => a - b);
   return times[Math.floor((times.length - 1) / 2)] ?? 0;

@@ -22,17 +22,20 @@ export const OFFLINE_AFTER_MS = 25_000;
 /** A trainee who has done nothing for this long is shown as idle, because they may be stuck. */
 const IDLE_MS = 5 * 60_000;
 
+/** Whether a desk whose last message arrived at `heard` is still connected at `clock`. Both are wall-clock times. */
+export const isDeskConnected = (heard: number, clock: number): boolean => clock - heard <= OFFLINE_AFTER_MS;
+
 /** Returns the status that the instructor dashboard shows. `clock` is the server's wall-clock time in ms. */
 export function getDeskStatus(desk: DeskOverview, clock: number): DeskStatus {
   // A trainee who has left cannot lower their hand.
-  if (desk.isHandRaised && clock - (desk.heard ?? 0) <= OFFLINE_AFTER_MS) return 'hand';
+  if (desk.isHandRaised && isDeskConnected(desk.heard ?? 0, clock)) return 'hand';
   if (desk.doubt !== null) return 'doubt';
   if (desk.row === null && desk.isVerifying) return 'verifying';
   if (desk.row === null || desk.heard === null) return 'new';
   if (desk.row.outcome !== 'running') return desk.row.outcome;
   if (desk.isReportDue) return 'reportDue';
   if (desk.row.withoutMail > 0) return 'outage';
-  if (clock - desk.heard > OFFLINE_AFTER_MS) return 'offline';
+  if (!isDeskConnected(desk.heard, clock)) return 'offline';
   return clock - (desk.acted ?? desk.heard) > IDLE_MS ? 'idle' : 'fine';
 }
 

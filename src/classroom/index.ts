@@ -86,6 +86,7 @@ export {
   attemptStatus,
   type DeskStatus,
   getDeskStatus,
+  isDeskConnected,
   OFFLINE_AFTER_MS,
   rankDesks,
   sortDesksByUrgency,

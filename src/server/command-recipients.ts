@@ -1,7 +1,7 @@
 import {
   type InstructorCommand,
   type InstructorCommandBody,
-  OFFLINE_AFTER_MS,
+  isDeskConnected,
   type ReportedDeskState,
 } from '#classroom';
 import type { SeatIn } from './class-kinds.ts';
@@ -14,9 +14,7 @@ export const isRunInProgress = (
   state: ReportedDeskState | undefined,
   now: number,
 ): state is ReportedDeskState =>
-  state !== undefined &&
-  state.isFinished !== true &&
-  (isStarted(state) || now - state.heard <= OFFLINE_AFTER_MS);
+  state !== undefined && state.isFinished !== true && (isStarted(state) || isDeskConnected(state.heard, now));
 
 /** Limits an immediate simulation command to the runs that its recipients have in progress. */
 export function findRunsInProgress(

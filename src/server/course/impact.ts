@@ -9,8 +9,8 @@ import {
   getLabActivity,
   type InterruptedWork,
   type Interruption,
+  isDeskConnected,
   isFinishedAttempt,
-  OFFLINE_AFTER_MS,
   type ProposedChange,
   type ReportedDeskState,
   type Standing,
@@ -110,7 +110,7 @@ async function findRuns({ store }: ServerServices, { activities }: Gradebook) {
 
 // Only an open page follows the instructor, and never out of a quiz or exam.
 const isConnected = (run: ReportedDeskState | undefined): boolean =>
-  run !== undefined && Date.now() - run.heard <= OFFLINE_AFTER_MS;
+  run !== undefined && isDeskConnected(run.heard, Date.now());
 
 /** Verifies the runs in the labs that a change can interrupt, and returns their desks. */
 async function listInterruptedDesks(

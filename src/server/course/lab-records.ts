@@ -1,4 +1,4 @@
-import { type AttemptResult, OFFLINE_AFTER_MS, type ReportedDeskState } from '#classroom';
+import { type AttemptResult, isDeskConnected, type ReportedDeskState } from '#classroom';
 import type { AttemptVerifier } from '../attempt-verifier.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -47,7 +47,7 @@ export async function readLabRecords(
   const records = states.map(async ({ seat: id, body, past }): Promise<[string, LabRecord]> => {
     const state = fromJson(body);
     const { attempt, isFinished = false } = state;
-    const isAsking = state.isHandRaised && Date.now() - state.heard <= OFFLINE_AFTER_MS;
+    const isAsking = state.isHandRaised && isDeskConnected(state.heard, Date.now());
     const status = {
       attempt,
       state,
