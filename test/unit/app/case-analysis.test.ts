@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { gradeCauseDiagnosis, listWindowsEvents, withLocalTimestamps } from '#domain/selectors';
+import {
+  gradeCauseDiagnosis,
+  listCauseComponents,
+  listWindowsEvents,
+  withLocalTimestamps,
+} from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { createSession, locateClues, runScript, type Session } from '#session';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
@@ -47,14 +52,14 @@ describe('the analysis of a case', () => {
     const findings = finish(session);
     const second = findings.filter(({ cause }) => cause.role === 'root')[1] ?? expect.fail();
     const { world } = session.frame();
-    const diagnosis = { component: second.components[0] ?? '', cause: second.cause.kind };
+    const diagnosis = { component: listCauseComponents(second.cause)[0] ?? '', cause: second.cause.kind };
     const report = { ...session.report(), diagnosis: gradeCauseDiagnosis(diagnosis, second.cause) };
     expect(selectSummary({ world, findings, text: null, report }).main).toBe(second);
   });
 
   it('names the node that actually failed', () => {
     const later = analyze(playNeedlessRestart())?.at(-1);
-    expect(later?.components).toEqual(['NODE2']);
+    expect(later && listCauseComponents(later.cause)).toEqual(['NODE2']);
     expect(later?.summary).toContain('NODE2');
   });
 

@@ -105,7 +105,7 @@ it('tells the failed parts of one device apart', () => {
   const level = getBuiltInLevel('62-degraded-array');
   const session = createSession({ level, seed: findSeedWithVariant(level, 'two-warnings') });
   runScript(session, session.level.reference, level.setup.deadlineMs);
-  const names = (analyze(session) ?? []).map(formatCauseName);
+  const names = (analyze(session) ?? []).map(({ cause }) => formatCauseName(cause));
   expect(names[0]).toBe('Hardware failure (drive 6 of ARRAY1)');
   expect(new Set(names).size).toBe(3);
 });

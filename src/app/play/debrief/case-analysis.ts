@@ -2,7 +2,6 @@ import { causeRoles, type Evidence, type IncidentCause, type LocatedClue, type W
 import {
   findPinnedEvent,
   findPinnedLogLine,
-  listCauseComponents,
   listUnfixedCauses,
   sameName,
   withLocalTimestamps,
@@ -15,7 +14,6 @@ export interface CauseFinding extends CauseText {
   /** The language of the text, if it stands in for a missing translation. */
   readonly lang: string | undefined;
   readonly cause: IncidentCause;
-  readonly components: readonly string[];
   readonly isUnfixed: boolean;
   readonly clues: readonly { readonly clue: LocatedClue; readonly isPinned: boolean }[];
 }
@@ -43,7 +41,6 @@ export function analyzeCase(
       ...(text === null ? noText : getCauseText(text, cause.id)),
       lang: text?.lang,
       cause,
-      components: listCauseComponents(cause),
       isUnfixed: unfixed.includes(cause),
       clues: clues
         .filter((clue) => clue.cause === cause.id)

@@ -1,7 +1,20 @@
 import { useTranslation } from 'react-i18next';
 import { describeClue, describeRemainingProblems, translateFor } from '#content';
-import { type LocatedClue, type PortId, PROPOSAL_FAULT, type ScoreReport, type World } from '#domain';
-import { type DiagnosedIncident, isFixUnconfirmed, listFixGaps, listFixWeaknesses } from '#domain/selectors';
+import {
+  type IncidentCause,
+  type LocatedClue,
+  type PortId,
+  PROPOSAL_FAULT,
+  type ScoreReport,
+  type World,
+} from '#domain';
+import {
+  type DiagnosedIncident,
+  isFixUnconfirmed,
+  listCauseComponents,
+  listFixGaps,
+  listFixWeaknesses,
+} from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { CodeText } from '../../shell/code-text.tsx';
@@ -24,10 +37,8 @@ interface CaseProps {
  * Names a cause in the terms of the incident report, as in "Clock skew (NODE2)". A failed part is named instead of
  * its device, because several parts of one device can fail.
  */
-export function formatCauseName({
-  cause,
-  components: [component],
-}: Pick<CauseFinding, 'cause' | 'components'>): string {
+export function formatCauseName(cause: IncidentCause): string {
+  const [component] = listCauseComponents(cause);
   const kind = translate(`incident:cause.${cause.kind}`, {});
   if (component === undefined) return kind;
   const [part, ...otherParts] = cause.fixed.flatMap((condition) =>
@@ -118,7 +129,7 @@ function CauseItem(props: {
   return (
     <li>
       <p>
-        <strong>{formatCauseName(finding)}</strong>{' '}
+        <strong>{formatCauseName(finding.cause)}</strong>{' '}
         {finding.isUnfixed && (
           <span className="case-tag" data-tone="bad">
             {t(finding.cause.fixedAt === null ? `causes.${openState}` : 'causes.undone')}
@@ -188,7 +199,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
     <SectionCard className="debrief-card case-card" title={t('clues.title')}>
       {withClues.map((finding) => (
         <div key={finding.cause.id}>
-          {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
+          {findings.length > 1 && <h3>{formatCauseName(finding.cause)}</h3>}
           <ul className="case-steps">
             {finding.clues.map(({ clue, isPinned }) => (
               <li key={JSON.stringify(clue)}>
@@ -225,7 +236,7 @@ export function RightFixCard({ findings }: Pick<CaseProps, 'findings'>) {
     <SectionCard className="debrief-card case-card" title={t('fix.title')}>
       {withFix.map((finding) => (
         <div key={finding.cause.id}>
-          {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
+          {findings.length > 1 && <h3>{formatCauseName(finding.cause)}</h3>}
           <ol className="case-steps" data-numbered={finding.fix.length > 1} lang={finding.lang}>
             {finding.fix.map((step) => (
               <li key={step}>

@@ -2,7 +2,7 @@ import { Suspense, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { eventsSinceRunStart, listCauseComponents } from '#domain/selectors';
+import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
 import { getLevelActivity, listFixes } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
@@ -91,7 +91,7 @@ function LabDebrief(props: DebriefViewProps) {
   const { reference } = replays;
   const nameCause = (id: string) => {
     const cause = world.goal.incident?.causes.find((one) => one.id === id);
-    return cause === undefined ? id : formatCauseName({ cause, components: listCauseComponents(cause) });
+    return cause === undefined ? id : formatCauseName(cause);
   };
   const run = { session, world, report, titleOf, nameCause };
   useFindingHistory(run, replays.search, isSolo && back === undefined);

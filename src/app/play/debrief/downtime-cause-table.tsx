@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, describeDomainEvent, downtimeKindMessageKey } from '#content';
 import type { Cause, DowntimeCauseRow, ScoreReport, World } from '#domain';
-import { faultIdStartedBy, listCauseComponents } from '#domain/selectors';
+import { faultIdStartedBy } from '#domain/selectors';
 import { formatDuration, formatNumber, translate } from '#i18n';
 import {
   findManualRecoveries,
@@ -118,7 +118,7 @@ function RowCause(props: {
   return (
     <>
       {exposed.map((cause) => (
-        <div key={cause.id}>{formatCauseName({ cause, components: listCauseComponents(cause) })}</div>
+        <div key={cause.id}>{formatCauseName(cause)}</div>
       ))}
       <div className="debrief-when">{t('ledger.exposedBy', { event })}</div>
     </>

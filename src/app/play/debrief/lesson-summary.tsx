@@ -53,7 +53,7 @@ export function LessonSummary(props: LessonSummaryProps) {
     >
       {main !== undefined && (
         <p>
-          <strong>{t('verdict.rootCause', { cause: formatCauseName(main) })}</strong>{' '}
+          <strong>{t('verdict.rootCause', { cause: formatCauseName(main.cause) })}</strong>{' '}
           <span lang={main.lang}>
             <CodeText text={main.summary ?? ''} />
           </span>{' '}
@@ -82,7 +82,7 @@ export function LessonSummary(props: LessonSummaryProps) {
         <p className="debrief-when">
           {t('lessons.otherCauses', {
             count: others.length,
-            causes: others.map(formatCauseName).join(' · '),
+            causes: others.map(({ cause }) => formatCauseName(cause)).join(' · '),
           })}
         </p>
       )}

@@ -36,18 +36,18 @@ export function listTimelineNotes(
 ): readonly TimelineNote[] {
   const causes = (findings ?? []).flatMap((finding): TimelineNote[] => {
     const { role, occurredAt } = finding.cause;
-    const text = t('debrief:timeline.note.cause', { cause: formatCauseName(finding) });
+    const text = t('debrief:timeline.note.cause', { cause: formatCauseName(finding.cause) });
     return role === 'root' ? [{ at: occurredAt ?? 0, lane: 'fault', tone: 'harm', text }] : [];
   });
   const fixes = (findings ?? []).flatMap((finding): TimelineNote[] => {
     const { role, isRequired, fixedAt } = finding.cause;
     if (fixedAt === null || finding.isUnfixed || (role !== 'root' && !isRequired)) return [];
-    const text = t('debrief:timeline.note.fixed', { cause: formatCauseName(finding) });
+    const text = t('debrief:timeline.note.fixed', { cause: formatCauseName(finding.cause) });
     return [{ at: fixedAt, lane: 'fault', tone: 'good', text }];
   });
   const tests = (findings ?? []).flatMap((finding): TimelineNote[] => {
     const { role, occurredAt } = finding.cause;
-    const text = t('debrief:timeline.note.test', { cause: formatCauseName(finding) });
+    const text = t('debrief:timeline.note.test', { cause: formatCauseName(finding.cause) });
     return role === 'test' && occurredAt !== null
       ? [{ at: occurredAt, lane: 'fault', tone: 'harm', text }]
       : [];

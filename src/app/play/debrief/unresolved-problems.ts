@@ -49,7 +49,7 @@ export function listUnresolvedProblems(
   const problems = [
     ...findings
       .filter(({ isUnfixed }) => isUnfixed)
-      .map((finding) => t('debrief:broken.cause', { name: formatCauseName(finding) })),
+      .map((finding) => t('debrief:broken.cause', { name: formatCauseName(finding.cause) })),
     ...faults.map(formatEvent),
     ...describeOpenInjectedFaults({ world, formatEvent }),
     ...listLatentDefects(world).map(({ defect, subject }) =>
