@@ -241,8 +241,8 @@ describe('a course with a challenge and a lab from the sandbox', () => {
     return { lab: id, level: { ...level, id } };
   }
 
-  async function openChallenge(trainee: CourseTrainee, activity: string | undefined) {
-    const client = await DeskClient.open(server.url, (await trainee.enter(activity)).token);
+  async function openChallenge(url: string, trainee: CourseTrainee, activity: string | undefined) {
+    const client = await DeskClient.open(url, (await trainee.enter(activity)).token);
     onTestFinished(() => client.close());
     return async (...commands: readonly Command[]) => {
       for (const command of commands) client.desk.session.submit(command);
@@ -256,15 +256,18 @@ describe('a course with a challenge and a lab from the sandbox', () => {
     const [goldScores, bronzeScores] = [gold, bronze].map((one) =>
       getDesignScores(getBuiltInLevel(SMALL_CHALLENGE), one),
     );
-    const source = await CourseClient.create(server.trainer, [SMALL_CHALLENGE, createSandboxLab()]);
+    // A desk's last status report is written after it disconnects, which would change the shared server's data.
+    const origin = await startTestServer();
+    onTestFinished(() => origin.close());
+    const source = await CourseClient.create(origin.trainer, [SMALL_CHALLENGE, createSandboxLab()]);
     const [challenge, lab] = source.activities;
     for (const index of [0, 1]) await source.setState(index, 'open');
-    const anna = await CourseTrainee.join(server.url, source.record.pin, 'Anna');
-    const ben = await CourseTrainee.join(server.url, source.record.pin, 'Ben');
+    const anna = await CourseTrainee.join(origin.url, source.record.pin, 'Anna');
+    const ben = await CourseTrainee.join(origin.url, source.record.pin, 'Ben');
     const report = await anna.play(lab, 1, true);
     const [sendAsAnna, sendAsBen] = [
-      await openChallenge(anna, challenge),
-      await openChallenge(ben, challenge),
+      await openChallenge(origin.url, anna, challenge),
+      await openChallenge(origin.url, ben, challenge),
     ];
     await sendAsAnna(loadDesign(gold), SUBMIT_DESIGN);
     await sendAsBen(loadDesign(bronze), TEST_DESIGN);
@@ -290,19 +293,19 @@ describe('a course with a challenge and a lab from the sandbox', () => {
       ]);
     };
     const signIn = async ({ url, trainer }: TestServer) =>
-      new Instructor(url, await trainer.signIn(server.password));
+      new Instructor(url, await trainer.signIn(origin.password));
 
     const other = await startTestServer();
     onTestFinished(() => other.close());
     const olga = await Instructor.add(other, 'Olga');
     await expectWholeCourse(
       olga,
-      (await olga.load(await (await signIn(server)).download(source.record))).class,
+      (await olga.load(await (await signIn(origin)).download(source.record))).class,
     );
 
     const { folder } = createTempDataFolder({});
     const [file, database] = [join(folder, 'class.backup'), openSqlite(':memory:')];
-    await createBackup(server.store.database, folder, file, () => false);
+    await createBackup(origin.store.database, folder, file, () => false);
     await restoreBackup(database, folder, file);
     const restored = await startTestServer({ store: await ClassStore.open(database) });
     onTestFinished(() => restored.close());
