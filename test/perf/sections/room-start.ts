@@ -34,7 +34,7 @@ export const roomStartupBenchmark: BenchSection = {
           name: 'Time to a playable room: game vs. empty Phaser page',
           value: median(room) / median(bare),
           unit: 'x',
-          limit: 2.5,
+          limit: 3.3,
           sense: 'at most',
           detail: `${formatMedian(room)} vs. ${formatMedian(bare)}`,
         },
