@@ -294,7 +294,7 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   await button(page, /^Close: Lab 1/).click();
   await page
     .getByRole('listitem')
-    .filter({ hasText: /^Lab 1.*Finished/ })
+    .filter({ hasText: /^Lab 1.*Ended/ })
     .waitFor();
   await page
     .getByRole('listitem')
