@@ -124,7 +124,8 @@ it('gives the same mistake the same ID on every seed (F4)', () => {
 });
 
 it.each([
-  ['02-two-of-everything', 'forgets-the-array', { view: 'rack', part: 'ARRAY1/psu2' }],
+  ['02-two-of-everything', 'forgets-the-array', { view: 'rack', part: 'ARRAY1/psu2', isPowerButton: false }],
+  ['00-first-five-minutes', 'switches-off-the-wrong-server', { device: 'dev:NODE1', isPowerButton: true }],
   ['61-replace-a-drive', 'pulls-the-wrong-drive', { view: 'rack', part: 'ARRAY1/bay4' }],
   ['03-one-road-too-few', 'the-other-network', { view: 'console', id: expect.stringMatching(/^net:/) }],
 ])('shows the first finding of %s, %s, where it happened (F3)', (id, name, place) => {

@@ -16,7 +16,12 @@ import type { Finding } from './finding-types.ts';
 
 /** Where to look: at a device in the rack, or at the node, group, resource or network with this ID in the console. */
 export type Place =
-  | { readonly view: 'rack'; readonly device: DeviceId; readonly part: string | null }
+  | {
+      readonly view: 'rack';
+      readonly device: DeviceId;
+      readonly part: string | null;
+      readonly isPowerButton: boolean;
+    }
   | { readonly view: 'console'; readonly id: string };
 
 /** The names that a finding or a fix refers to, the most specific first, and a command that acts on them. */
@@ -36,6 +41,8 @@ const PHYSICAL_KINDS: readonly string[] = [
   'singleFeed',
   'singlePath',
 ] satisfies readonly (CauseKind | WeaknessId)[];
+
+const POWER_BUTTON_COMMANDS: readonly Command['type'][] = ['pressPowerButton', 'holdPowerButton'];
 
 const listNames = (value: unknown): readonly string[] =>
   typeof value === 'string' ? [value] : isRecord(value) ? Object.values(value).flatMap(listNames) : [];
@@ -92,11 +99,11 @@ function getSubject(world: World, finding: Finding): Subject {
   }
 }
 
-function findInRack(world: World, names: readonly string[]): Place | undefined {
+function findInRack(world: World, names: readonly string[], isPowerButton = false): Place | undefined {
   return names.flatMap((name): Place[] => {
     const device = findDeviceByName(world, name.split('/')[0] ?? '')?.id;
     const part = findPart(world, name) === undefined ? null : name;
-    return device === undefined ? [] : [{ view: 'rack', device, part }];
+    return device === undefined ? [] : [{ view: 'rack', device, part, isPowerButton }];
   })[0];
 }
 
@@ -125,7 +132,13 @@ function locate(world: World, subject: Subject): Place | null {
     PHYSICAL_KINDS.includes(kind) ||
     (command !== null && 'device' in command) ||
     findInRack(world, slots) !== undefined;
-  return (isHardware ? undefined : findInConsole(world, names, command)) ?? findInRack(world, names) ?? null;
+  const isPowerButton =
+    command === null ? kind === 'turnedOff' : POWER_BUTTON_COMMANDS.includes(command.type);
+  return (
+    (isHardware ? undefined : findInConsole(world, names, command)) ??
+    findInRack(world, names, isPowerButton) ??
+    null
+  );
 }
 
 /** Returns the equipment or cluster object that a finding concerns (F3). `world` is the state at its moment. */

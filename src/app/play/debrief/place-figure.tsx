@@ -53,13 +53,14 @@ const WATCH_ONLY = {
 };
 
 function RackCloseUp({ session, world, place }: Props<Extract<Place, { view: 'rack' }>>) {
-  const { device, part } = place;
+  const { device, part, isPowerButton } = place;
   const snapshot = useMemo(() => createFrozenSession(session, world).session, [session, world]);
   const { box, scene, trouble } = useRoomScene(snapshot, fullDisclosure, WATCH_ONLY);
   useEffect(() => {
     if (scene === null) return;
+    scene.setView(isPowerButton ? 'front' : 'rear');
     getSelectionStore(snapshot).set(part === null ? selectDevice(world, device) : { kind: 'part', id: part });
     scene.zoomToDevice(device);
-  }, [scene, snapshot, world, device, part]);
+  }, [scene, snapshot, world, device, part, isPowerButton]);
   return <div className="place-figure-rack" data-unavailable={trouble !== null} ref={box} />;
 }
