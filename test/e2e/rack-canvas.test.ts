@@ -1,5 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { getBadgedArea } from '../../src/rack/scene/paint-group-badges.ts';
+import type { Landmark } from '../../src/rack/scene/rack-scene.ts';
 import type { DrawingCheck } from '../perf/room/drawings-page.ts';
 import { type Site, servePages } from '../perf/sites.ts';
 import {
@@ -255,6 +257,23 @@ describe('the rack room canvas', () => {
     await page.mouse.dblclick(720, 450);
     await waitForRender(page);
     expect(await portDistance(page)).toBeCloseTo(whole, 0);
+    await page.context().close();
+  });
+
+  it('keeps a server’s group badges in view when it zooms to the server', async () => {
+    const page = await openRoom(browser, site, 'motion=none', VIEWPORTS.phone);
+    await page.evaluate(`{
+      const model = ${ROOM}.rooms.failure();
+      const groups = [{ name: 'Cluster Group', tone: 'good' }];
+      ${ROOM}.scene.update({ ...model, devices: model.devices.map((device) => ({ ...device, groups })) });
+      ${ROOM}.scene.zoomToDevice('dev:NODE2');
+    }`);
+    await waitForRender(page);
+    const landmarks = (await page.evaluate(`${ROOM}.scene.listLandmarks()`)) as readonly Landmark[];
+    const { area } = landmarks.find(({ name }) => name === 'NODE2') ?? expect.fail();
+    const zoom = (await page.evaluate(`${ROOM}.scene.zoom()`)) as number;
+    const badged = getBadgedArea({ ...area, width: area.width / zoom });
+    expect(Math.floor(area.x + badged.width * zoom)).toBeLessThanOrEqual(VIEWPORTS.phone.width);
     await page.context().close();
   });
 

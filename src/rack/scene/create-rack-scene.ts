@@ -24,6 +24,7 @@ import {
 import { CameraControls } from './camera-controls.ts';
 import { getClampedPixelRatio } from './cpu-canvas.ts';
 import { HudView } from './hud-view.ts';
+import { getBadgedArea } from './paint-group-badges.ts';
 import type { Landmark, RackScene, RackSceneOptions, SceneTarget } from './rack-scene.ts';
 import type { RackTranslator } from './rack-text.ts';
 import { RenderLoop } from './render-loop.ts';
@@ -293,9 +294,15 @@ class PhaserRackScene implements RackScene {
     else this.#camera.show(area);
   }
 
+  /** Returns the area around devices, including their group badges. */
   #getDeviceArea(devices: readonly DeviceId[]): RectMm | null {
-    const boxes = devices.flatMap((id) => this.#view.state.layout.devices.get(id) ?? []);
-    return boxes.length === 0 ? null : inflateRect(getBounds(boxes), DEVICE_MARGIN);
+    const { layout, viewModel } = this.#view.state;
+    const areas = viewModel.devices.flatMap(({ id, groups }) => {
+      const box = layout.devices.get(id);
+      if (box === undefined || !devices.includes(id)) return [];
+      return [inflateRect(box, DEVICE_MARGIN), groups.length === 0 ? box : getBadgedArea(box)];
+    });
+    return areas.length === 0 ? null : getBounds(areas);
   }
 
   /** Returns the area around a part's device or, if the view is too narrow for that, around the part. */

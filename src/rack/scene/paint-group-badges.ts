@@ -5,7 +5,7 @@ import { paintStatusIcon, shortenText } from './wall/paint-figure.ts';
 type Group = DeviceView['groups'][number];
 
 /** Badges start on the right mounting ear and overhang the rack's frame, where they cover no port or bay. */
-export const BADGE_OVERHANG = 104;
+const BADGE_OVERHANG = 104;
 /** The distance from a device's edges to the frame around it, in mm. */
 const FRAME_INSET = { x: 16, y: 2.5 };
 const GAP = 2;
@@ -19,6 +19,9 @@ const TONES_BY_SEVERITY: readonly WallTone[] = ['alarm', 'warning', 'good', 'idl
 
 const getWorstTone = (groups: readonly Group[]): WallTone =>
   TONES_BY_SEVERITY.find((tone) => groups.some((group) => group.tone === tone)) ?? 'idle';
+
+/** Extends a device's area to include its badges. */
+export const getBadgedArea = (box: RectMm): RectMm => ({ ...box, width: box.width + BADGE_OVERHANG });
 
 /** Returns at most `rows` badges. The last one counts the groups that do not fit. */
 export function fitGroupBadges(groups: readonly Group[], rows: number): readonly Group[] {

@@ -13,7 +13,7 @@ import { DEPTH } from './depths.ts';
 import { getOutlineSprite } from './outline-sprite.ts';
 import { paintRack, paintWalls } from './paint-backdrop.ts';
 import { paintChassis, paintDeviceLabels } from './paint-device.ts';
-import { BADGE_OVERHANG, paintGroupBadges } from './paint-group-badges.ts';
+import { getBadgedArea, paintGroupBadges } from './paint-group-badges.ts';
 import type { RackTranslator } from './rack-text.ts';
 import type { Sprite } from './sprite-layer.ts';
 
@@ -79,7 +79,7 @@ function listDeviceSprites(device: DeviceView, { layout, text }: RoomState): rea
   };
   const badges: Sprite['art'] = {
     key: JSON.stringify([groups, height]),
-    bounds: { ...box, width: width + BADGE_OVERHANG },
+    bounds: getBadgedArea(box),
     paint: (context, zoom) => paintGroupBadges(context, groups, box, zoom),
   };
   return [
