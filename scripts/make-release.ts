@@ -81,7 +81,7 @@ writeFileSync(join(folder, `${PREFIX}-site.zip`), zipSite());
 for (const file of listYamlFiles(join(productRoot, 'courses'))) {
   const plan = basename(file, '.yaml');
   const out = join(folder, `${PREFIX}-${plan}-scorm-2004.zip`);
-  runNode(PROGRAM, 'scorm', plan, '--version', '2004', '--out', out);
+  runNode(PROGRAM, 'scorm', plan, '--out', out);
 }
 // The checksums come last, so a folder without them is incomplete.
 writeFileSync(join(folder, 'SHA256SUMS'), listChecksums(folder));

@@ -27,7 +27,7 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
     .addOption(
       new Option('--version [version]', 'SCORM version (shows the program version if used alone)')
         .choices(['1.2', '2004'])
-        .default('1.2'),
+        .default('2004'),
     )
     .option(
       '--language <code>',

@@ -1,13 +1,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import type { FrameLocator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import type { CompactRun } from '#lms';
 import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
 import { pageProblems } from '../support/browser.ts';
 import type { LmsServer } from '../support/lms/lms-server.ts';
-import { openLms, startLms } from '../support/lms/start-lms.ts';
+import { buildScormZip, openLms, startLms } from '../support/lms/start-lms.ts';
 import { openWiringList, skipAhead } from '../support/play/controls.ts';
 
 const readSuspendEntries = (lms: LmsServer) => unpackSuspendEntries(String(lms.stored?.cmi['suspend_data']));
@@ -27,8 +28,13 @@ async function expectOwnLinksOnly(game: FrameLocator, home: string, start: strin
   await game.getByRole('button', { name: start }).waitFor();
 }
 
+it('the scorm command creates a SCORM 2004 package by default', async () => {
+  const manifest = unzipSync(await buildScormZip('00-first-five-minutes'))['imsmanifest.xml'];
+  expect(strFromU8(manifest ?? expect.fail())).toContain('<schemaversion>2004 4th Edition</schemaversion>');
+});
+
 it('a level started in an LMS resumes on another computer and reports its grade after an outage', async () => {
-  const lms = await startLms('00-first-five-minutes');
+  const lms = await startLms('00-first-five-minutes', '--version', '1.2');
   const first = await openLms(lms);
   await expectOwnLinksOnly(first.game, 'Briefing', 'Enter the rack room');
   await first.game.getByRole('button', { name: 'Enter the rack room' }).click();
@@ -60,7 +66,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
 });
 
 it('a design challenge fits below the status bar, and is completed when its design is submitted', async () => {
-  const lms = await startLms('59-design-inherited-cluster');
+  const lms = await startLms('59-design-inherited-cluster', '--version', '1.2');
   const { page, game } = await openLms(lms);
   await game.getByRole('button', { name: 'Enter the rack room' }).click();
   await game.getByRole('radio', { name: 'Design sheet' }).press('Space');
@@ -101,7 +107,7 @@ it.each(['1.2', '2004'] as const)(
 );
 
 it('an exam with one sitting cannot be retaken, and a review shows only the recorded result', async () => {
-  const lms = await startLms('clusters-in-brief', '--one-sitting');
+  const lms = await startLms('clusters-in-brief', '--version', '1.2', '--one-sitting');
   const { page, game } = await openLms(lms);
   await expectOwnLinksOnly(game, 'Exam', 'Start exam');
   await game.getByRole('button', { name: 'Start exam' }).click();

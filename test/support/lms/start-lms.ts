@@ -21,7 +21,7 @@ export async function buildScormZip(...args: readonly string[]): Promise<Uint8Ar
 
 /** Serves a package for one test, which fails if the game requests a file that the package lacks. */
 export async function startLms(...args: readonly string[]): Promise<LmsServer> {
-  const lms = new LmsServer(await buildScormZip(...args), args.includes('2004') ? '2004' : '1.2');
+  const lms = new LmsServer(await buildScormZip(...args), args.includes('1.2') ? '1.2' : '2004');
   await lms.open();
   onTestFinished(() => {
     lms.close();
