@@ -1,7 +1,7 @@
 export { listProgramCalls } from './command-line.ts';
 export { commandShell } from './command-shell.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
-export { writeUserFile } from './files/file-access.ts';
+export { checkWritable, writeUserFile } from './files/file-access.ts';
 export { toScriptFiles } from './files/level-scripts.ts';
 export {
   findMailbox,

@@ -61,5 +61,6 @@ export async function withOriginalMedalCriteria(
   const engine = await loadArchivedEngine(base.rules);
   if (engine === null) return session;
   const criteria = engine.medalCriteria(level, seed);
-  return resume(level, seed, { ...base, criteria }, { report: null, takenBack: session.takenBack() });
+  const state = { report: null, takenBack: session.takenBack(), workspace: session.workspace.get() };
+  return resume(level, seed, { ...base, criteria }, state);
 }

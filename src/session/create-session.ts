@@ -24,13 +24,18 @@ import { createSavedHistory } from './saved-history.ts';
 import { scoreRun } from './scoring/score-run.ts';
 import type { Frame, ResumableRun, RunStateAtMigration, SavedHistory, Session } from './session-types.ts';
 import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
+import { createWorkspaceStore, isEmptyWorkspace, type Workspace, type WorkspaceStore } from './workspace.ts';
 import { isPermanentCommand, isStrictYear } from './year/year-level.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
   const { seed } = options;
   const level = instantiateLevel(options.level, seed);
-  return createFromWorld(level, seed, getInitialWorld(level, seed), null, null);
+  return createFromWorld(level, seed, getInitialWorld(level, seed), {
+    base: null,
+    report: null,
+    takenBack: 0,
+  });
 }
 
 /**
@@ -41,21 +46,19 @@ export function continueSession(
   level: CompiledLevel,
   seed: number,
   base: RunStateAtMigration,
-  { report, takenBack }: Pick<SessionState, 'report' | 'takenBack'>,
+  { report, takenBack, workspace }: Pick<SessionState, 'report' | 'takenBack' | 'workspace'>,
 ): Session {
-  return createFromWorld(level, seed, base.world, base, report, takenBack);
+  return createFromWorld(level, seed, base.world, { base, report, takenBack, workspace });
 }
 
 function createFromWorld(
   level: CompiledLevel,
   seed: number,
   world: World,
-  base: RunStateAtMigration | null,
-  report: ScoreReport | null,
-  takenBack = 0,
+  state: Pick<SessionState, 'base' | 'report' | 'takenBack' | 'workspace'>,
 ): Session {
   const timeline = Timeline.from({ world, logLength: 0 });
-  return new LiveSession(level, seed, { world, log: [], timeline, base, report, takenBack });
+  return new LiveSession(level, seed, { world, log: [], timeline, ...state });
 }
 
 /**
@@ -71,21 +74,31 @@ export function restoreSessionFromLog(
     base = null,
     takenBack = 0,
     report = null,
-  }: Partial<Pick<SessionState, 'base' | 'takenBack' | 'report'>> = {},
+    workspace,
+  }: Partial<Pick<SessionState, 'base' | 'takenBack' | 'report' | 'workspace'>> = {},
 ): Session {
   const level = instantiateLevel(template, seed);
   const first: TimelineCheckpoint = { world: base?.world ?? getInitialWorld(level, seed), logLength: 0 };
   const timeline = Timeline.from(first);
   const world = replayFromCheckpoint(first, log, at, (seen, logLength) => timeline.note(seen, logLength));
-  return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack });
+  return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack, workspace });
 }
 
 /** Resumes from the world in a save that uses the current rules. The log is not replayed. */
 export function resumeSession(save: ResumableRun): Session {
-  const { level, seed, world, log, base, report, takenBack = 0 } = save;
+  const { level, seed, world, log, base, report, takenBack = 0, workspace } = save;
   const savedHistory = createSavedHistory(save);
   const timeline = Timeline.from({ world, logLength: log.length }, savedHistory.listCheckpoints);
-  return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack, savedHistory });
+  return new LiveSession(level, seed, {
+    world,
+    log,
+    timeline,
+    base,
+    report,
+    takenBack,
+    savedHistory,
+    workspace,
+  });
 }
 
 const describeProblem = ({ path, message }: CommandParseError): string =>
@@ -99,6 +112,7 @@ interface SessionState {
   readonly report: ScoreReport | null;
   readonly takenBack: number;
   readonly savedHistory?: SavedHistory | null;
+  readonly workspace?: Workspace | undefined;
 }
 
 /**
@@ -116,6 +130,7 @@ class LiveSession implements Session {
   readonly seed: number;
   readonly base: RunStateAtMigration | null;
   readonly savedHistory: SavedHistory | null;
+  readonly workspace: WorkspaceStore;
   private world: World;
   private entries: CommandLogEntry<Command>[];
   /** The cached result of `deeds()`, cleared whenever the log changes. */
@@ -137,6 +152,7 @@ class LiveSession implements Session {
     this.seed = seed;
     this.base = state.base;
     this.savedHistory = state.savedHistory ?? null;
+    this.workspace = createWorkspaceStore(state.workspace);
     this.world = state.world;
     this.cachedReport = state.report === null ? null : { world: state.world, report: state.report };
     this.entries = [...state.log];
@@ -306,6 +322,7 @@ class LiveSession implements Session {
   }
 
   save() {
+    const workspace = this.workspace.get();
     return toSaveFile({
       level: this.level,
       seed: this.seed,
@@ -315,6 +332,7 @@ class LiveSession implements Session {
       base: this.base,
       report: this.world.goal.outcome === 'running' ? null : this.report(),
       ...this.undoCountField(),
+      ...(!isEmptyWorkspace(workspace) && { workspace }),
     });
   }
 
@@ -329,6 +347,7 @@ class LiveSession implements Session {
       report: null,
       takenBack: this.undoCount,
       savedHistory: this.savedHistory,
+      workspace: this.workspace.get(),
     });
   }
 

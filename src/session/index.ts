@@ -214,6 +214,14 @@ export type {
 } from './session-types.ts';
 export { listStatusOutcomes, type StatusOutcome } from './status-outcomes.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';
+export {
+  type EditorDraft,
+  isEmptyWorkspace,
+  isWorkspace,
+  mergeFiles,
+  pickScripts,
+  type Workspace,
+} from './workspace.ts';
 export { buildYear } from './year/build-year.ts';
 export { carelessOperators, type Operator, scriptedOperator } from './year/operators.ts';
 export { createOriginFinder, type OutageOrigin } from './year/outage-origins.ts';

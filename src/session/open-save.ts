@@ -23,7 +23,7 @@ type FindLevel = (id: string) => CompiledLevel | null;
 
 /** A log to replay, with the saved state that cannot be reconstructed from it. */
 type SavedLog = Pick<SaveFile, 'level' | 'seed' | 'log' | 'at' | 'hash'> &
-  Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
+  Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report' | 'workspace'>>;
 
 /**
  * Opens a save from JSON text or a parsed value. If the rules version is unchanged, replays the log and

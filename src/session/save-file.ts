@@ -7,7 +7,7 @@ type Content = Omit<SaveFile, 'seal'>;
 /** The session data from which a save is built. */
 export type SaveSource = Pick<
   SaveFile,
-  'level' | 'seed' | 'world' | 'log' | 'hash' | 'base' | 'report' | 'takenBack'
+  'level' | 'seed' | 'world' | 'log' | 'hash' | 'base' | 'report' | 'takenBack' | 'workspace'
 >;
 
 /** Builds a save. `hash` is used to verify a replay, and `seal` is a checksum of the file. */
@@ -51,6 +51,6 @@ function cachedHash(value: object | null): string {
  */
 export function computeSaveChecksum(content: Omit<SaveFileV1, 'seal'> | Content): string {
   if (content.version === 1) return hashOf(content, content.log);
-  const { world: _, level, base, ...rest } = content;
+  const { world: _, workspace: _workspace, level, base, ...rest } = content;
   return hashOf({ ...rest, level: cachedHash(level), base: cachedHash(base) }, content.log);
 }

@@ -1,5 +1,6 @@
 import { DAY_MS, isRecord } from '#kernel';
 import type { SaveError, SaveFile } from './session-types.ts';
+import { isWorkspace } from './workspace.ts';
 
 type Check = (value: unknown) => boolean;
 
@@ -43,6 +44,7 @@ const version2Fields: Fields = {
 
 const optionalFields: Fields = {
   takenBack: [isCount, 'a whole number'],
+  workspace: [isWorkspace, 'lists of files and drafts'],
   createdWith: [(value) => typeof value === 'string' && value.length <= 80, 'a program version'],
 };
 

@@ -3,6 +3,7 @@ import type { Actor, CommandLogEntry, SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import type { EngineError } from './engine-error.ts';
 import type { StoredCheckpoint } from './timeline.ts';
+import type { Workspace, WorkspaceStore } from './workspace.ts';
 
 /** The update that views receive after each change: the current world and its new events. */
 export interface Frame {
@@ -30,6 +31,8 @@ export interface Session {
   readonly base: RunStateAtMigration | null;
   /** The run before the save from which it was resumed. Null if the session has simulated its whole log. */
   readonly savedHistory: SavedHistory | null;
+  /** The scripts and other files that the trainee has written. A fork gets a copy. */
+  readonly workspace: WorkspaceStore;
   /** Returns the latest frame. */
   frame(): Frame;
   /** Calls `listener` after each change. Returns an unsubscribe function. */
@@ -154,12 +157,14 @@ export interface SaveFile extends Omit<SaveFileV1, 'version'> {
   readonly report: ScoreReport | null;
   /** The number of undo operations. Omitted if zero. */
   readonly takenBack?: number;
+  /** The trainee's files, if there are any. `seal` does not cover them, because no result depends on them. */
+  readonly workspace?: Workspace;
 }
 
 /** The part of a save from which a session can continue. */
 export type ResumableRun = Pick<
   SaveFile,
-  'level' | 'seed' | 'base' | 'world' | 'log' | 'at' | 'hash' | 'report' | 'takenBack'
+  'level' | 'seed' | 'base' | 'world' | 'log' | 'at' | 'hash' | 'report' | 'takenBack' | 'workspace'
 >;
 
 /** The reason a save cannot be opened. */

@@ -1,9 +1,16 @@
-import { expect, it } from 'vitest';
-import { pageProblems } from '../support/browser.ts';
+import type { Page } from 'playwright-core';
+import { expect, inject, it, onTestFinished } from 'vitest';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, waitForPendingWrites } from '../support/screens/game-page.ts';
+import {
+  blockRackScene,
+  exportRun,
+  importRun,
+  importText,
+  waitForPendingWrites,
+} from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -125,4 +132,43 @@ it('the coach leads to the command line, and Undo releases a waiting cmdlet', as
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect.poll(() => input.isEditable()).toBe(true);
   expect(pageProblems(page)).toEqual([]);
+});
+
+it('a script and an unsaved draft survive closing the tab, and are in the exported run', async () => {
+  const context = (await newPage(await workerBrowser())).context();
+  onTestFinished(() => context.close());
+  const openTab = async (address: string) => {
+    const tab = await context.newPage();
+    await blockRackScene(tab);
+    await tab.goto(address);
+    return tab;
+  };
+  const edit = async (tab: Page, path: string) => {
+    await tab.getByLabel(/^Command line on NODE1/).fill(`notepad ${path}`);
+    await tab.keyboard.press('Enter');
+    return tab.getByLabel(/^Notepad/);
+  };
+  const first = await openTab(inject('baseUrl'));
+  await importRun(first, startVariant('70-patch-with-a-drain'));
+  await new DesktopDriver(first).openScreen('NODE1');
+  await (await edit(first, 'C:\\saved.ps1')).fill('Get-ClusterNode');
+  await first.keyboard.press('Control+s');
+  await (await edit(first, 'C:\\draft.ps1')).pressSequentially('# unfinished');
+  for (const node of ['NODE2', 'NODE1']) await new DesktopDriver(first).openScreen(node);
+  expect(await first.getByLabel(/^Notepad/).inputValue()).toBe('# unfinished');
+  const exported = JSON.stringify(await exportRun(first));
+  await waitForPendingWrites(first);
+  const address = first.url();
+  await first.close();
+
+  const expectBothScripts = async (tab: Page) => {
+    await new DesktopDriver(tab).openScreen('NODE1');
+    expect(await tab.getByLabel('Notepad: C:\\draft.ps1').inputValue()).toBe('# unfinished');
+    await tab.getByRole('button', { name: 'Discard changes' }).click();
+    expect(await (await edit(tab, 'C:\\saved.ps1')).inputValue()).toBe('Get-ClusterNode');
+  };
+  await expectBothScripts(await openTab(address));
+  const elsewhere = await sharedGamePage();
+  await importText(elsewhere, exported);
+  await expectBothScripts(elsewhere);
 });

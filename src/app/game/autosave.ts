@@ -1,4 +1,4 @@
-import { getOutcome, type ObjectiveTracker, type Session } from '#session';
+import { getOutcome, isEmptyWorkspace, type ObjectiveTracker, type Session } from '#session';
 import type { RunRecord } from '../platform/store/runs.ts';
 import { requestPersistentStorage } from '../platform/store/storage-persistence.ts';
 import { beforeReloadHooks } from '../platform/updates/new-build.ts';
@@ -7,6 +7,8 @@ import type { UndoHistory } from './undo-history.ts';
 
 /** The maximum time by which the save lags behind the run. */
 const AUTOSAVE_INTERVAL_MS = 1000;
+/** The maximum time by which the save lags behind typing in an editor. */
+const DRAFT_INTERVAL_MS = 250;
 
 /** Saves a run automatically while it is played. */
 export interface Autosaver {
@@ -21,7 +23,7 @@ interface AutosaveSources {
   readonly prepareReport?: () => Promise<void>;
 }
 
-/** Saves after every command, and once per second while the clock runs. Writes are serialized. */
+/** Saves after every command and change to a file, and once per second while the clock runs. Writes are serialized. */
 export function startAutosave(
   persist: (run: RunRecord) => Promise<void>,
   session: Session,
@@ -30,6 +32,7 @@ export function startAutosave(
   const pinnedOutput = getPinnedOutputStore(session);
   let savedWorld: unknown = null;
   let savedLogLength = session.log().length;
+  let hasFiles = !isEmptyWorkspace(session.workspace.get());
   let timer: ReturnType<typeof setTimeout> | undefined;
   let chain = Promise.resolve();
 
@@ -39,8 +42,9 @@ export function startAutosave(
     if (session.frame().world.goal.outcome !== 'running') await prepareReport?.();
     const { world } = session.frame();
     // Do not save an untouched run, because it would overwrite the previous one.
+    hasFiles ||= !isEmptyWorkspace(session.workspace.get());
     const isUntouched = world.now === 0 && session.log().length === 0 && session.takenBack() === 0;
-    if (savedWorld === world || isUntouched) return;
+    if (savedWorld === world || (isUntouched && !hasFiles)) return;
     savedWorld = world;
     savedLogLength = session.log().length;
     await persist({
@@ -53,7 +57,7 @@ export function startAutosave(
       pinnedOutput: pinnedOutput.get(),
       updatedAt: Date.now(),
     });
-    if (savedLogLength > 0) void requestPersistentStorage();
+    if (savedLogLength > 0 || hasFiles) void requestPersistentStorage();
   };
   const flush = () => {
     const written = chain.then(write);
@@ -75,6 +79,13 @@ export function startAutosave(
   };
   const unsubscribeHints = director.subscribe(saveAgain);
   const unsubscribeOutput = pinnedOutput.subscribe(saveAgain);
+  const stopWatchingFiles = watchWorkspace(
+    session,
+    () => {
+      savedWorld = null;
+    },
+    flush,
+  );
   beforeReloadHooks.add(flush);
   return {
     flush,
@@ -83,7 +94,30 @@ export function startAutosave(
       unsubscribe();
       unsubscribeHints();
       unsubscribeOutput();
+      stopWatchingFiles();
       await flush();
     },
+  };
+}
+
+/** Saves a changed file immediately, and a draft after a short delay. Returns a function that stops. */
+function watchWorkspace({ workspace }: Session, markChanged: () => void, flush: () => Promise<void>) {
+  let known = workspace.get();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const save = () => {
+    clearTimeout(timer);
+    timer = undefined;
+    void flush();
+  };
+  const unsubscribe = workspace.subscribe(() => {
+    const { files, drafts } = workspace.get();
+    markChanged();
+    if (files !== known.files || drafts.length !== known.drafts.length) save();
+    else timer ??= setTimeout(save, DRAFT_INTERVAL_MS);
+    known = workspace.get();
+  });
+  return () => {
+    unsubscribe();
+    clearTimeout(timer);
   };
 }

@@ -31,7 +31,9 @@ export const toDamagedRunSource = (mode: ModeId, save: unknown): RunSource => ({
 /** The problem can be that the run cannot be scored, and a replay does not need the score. */
 function saveDespiteErrors(session: Session): SaveFile {
   try {
-    return session.save();
+    // The trainee's files can contain anything that they typed, and a replay does not need them.
+    const { workspace: _, ...save } = session.save();
+    return save;
   } catch {
     const { level, seed, base } = session;
     const { world } = session.frame();

@@ -8,6 +8,7 @@ export function wrapSession(session: Session, overrides: Partial<Session>): Sess
     seed: session.seed,
     base: session.base,
     savedHistory: session.savedHistory,
+    workspace: session.workspace,
     frame: () => session.frame(),
     subscribe: (listener) => session.subscribe(listener),
     onEngineError: (listener) => session.onEngineError(listener),

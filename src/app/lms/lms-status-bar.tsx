@@ -11,14 +11,14 @@ import './lms.css';
 /** Shows the recorded result, whether the LMS has received it, and whether the open run counts. */
 function LmsStatusBar() {
   const { t } = useTranslation('lms');
-  const { line, isLong, isCondensed, isForeign, result, run } = useStore(lmsStatusStore);
+  const { line, isLong, isCondensed, hasLocalFiles, isForeign, result, run } = useStore(lmsStatusStore);
   const attempt = packageAttempt.get();
   const hasResult = result.grade > 0 || result.status !== 'incomplete';
   return (
     <section aria-label={t('title')}>
       <p role="status" data-line={line}>
         {t(line)} {isLong && line !== 'none' && t('long')} {isCondensed && !isLong && t('condensed')}{' '}
-        {isForeign && t('foreign')}
+        {hasLocalFiles && !isLong && t('localFiles')} {isForeign && t('foreign')}
       </p>
       {hasResult && (
         <p>{t('recorded', { points: formatPoints(result.grade), status: t(`status.${result.status}`) })}</p>

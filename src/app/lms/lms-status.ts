@@ -8,6 +8,8 @@ export interface LmsStatus {
   readonly isLong: boolean;
   /** Whether the LMS has room for only the current and best designs of a challenge. */
   readonly isCondensed: boolean;
+  /** Whether the LMS has no room for some of the trainee's files. */
+  readonly hasLocalFiles: boolean;
   /** Whether a run from an earlier visit cannot be resumed. */
   readonly isForeign: boolean;
   /** The attempt's result in the LMS, including anything that is being sent. */
@@ -20,6 +22,7 @@ export const lmsStatusStore = createStore<LmsStatus>({
   line: 'arrived',
   isLong: false,
   isCondensed: false,
+  hasLocalFiles: false,
   isForeign: false,
   result: { grade: 0, status: 'incomplete' },
   run: null,

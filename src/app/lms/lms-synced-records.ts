@@ -7,12 +7,13 @@ import {
   type ScormResult,
   toCompactRun,
 } from '#lms';
-import { type SaveFile, type SaveFileV1, saveToRecordedRun } from '#session';
+import { pickScripts, type SaveFile, type SaveFileV1, saveToRecordedRun } from '#session';
 import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { isGradedRunInProgress, type StoredRun } from '../platform/store/runs.ts';
 import type { ExamRecord } from '../study/exam/exam-record.ts';
 import { meetsPassingScore } from '../study/exam/passing-score.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
+import { packFiles, toFilesKey } from './suspended-files.ts';
 
 /** Matches the storage keys that are synced to the LMS. */
 const SYNCED_KEY = /^(?:grades|settings|progress|exam:.*|(?:run|exam-room):.*)$/;
@@ -25,6 +26,10 @@ interface SyncedRecord {
   /** The cached packed forms of the value, most complete first. Empty if the value cannot be packed. */
   packed?: readonly string[];
 }
+
+type KeyedRecord = readonly [key: string, record: SyncedRecord];
+
+const getWorkspace = (run: unknown) => ((run as StoredRun).save as Partial<SaveFile>).workspace;
 
 /** The saved records that are synced to the LMS, and the result that is derived from them. */
 export class LmsSyncedRecords {
@@ -50,6 +55,7 @@ export class LmsSyncedRecords {
   update(key: string, value: unknown): boolean {
     if (!SYNCED_KEY.test(key)) return false;
     this.unreadable.delete(key);
+    this.unreadable.delete(toFilesKey(key));
     const before = this.records.get(key);
     if (value === undefined) return this.records.delete(key);
     const fingerprint = fingerprintOf(key, value);
@@ -60,7 +66,7 @@ export class LmsSyncedRecords {
   /**
    * Returns the records packed for the suspend data, most important first. `required` lists the runs needed
    * to resume, with null for any that cannot be packed. `isCondensed` is true if the latest run is a challenge
-   * whose editing history was left out.
+   * whose editing history was left out, and `hasLocalFiles` if a required run's files were.
    *
    * @param space the number of characters that are available for the parts and their separators
    */
@@ -68,25 +74,42 @@ export class LmsSyncedRecords {
     readonly parts: readonly string[];
     readonly required: readonly (string | null)[];
     readonly isCondensed: boolean;
+    readonly hasLocalFiles: boolean;
   } {
     const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
     const others = [...this.records]
       .filter(([key]) => !RUN_KEY.test(key))
       .sort(([a], [b]) => Number(b === GRADES_KEY) - Number(a === GRADES_KEY));
+    const required = runs.filter(([key], index) => index === 0 || key.startsWith('exam-room:'));
+    const optional = runs.slice(1).filter((run) => !required.includes(run));
     const chosen = new Map<string, string>();
     let left = space;
-    for (const [key, record] of [...others, ...runs]) {
-      record.packed ??= pack(key, record.value);
-      const part = record.packed.find(({ length }) => length < left) ?? record.packed.at(-1);
-      if (part === undefined) continue;
+    const choose = (key: string, part: string) => {
       chosen.set(key, part);
       if (part.length < left) left -= part.length + 1;
-    }
-    const required = runs.filter(([key], index) => index === 0 || key.startsWith('exam-room:'));
+    };
+    const addRecord = ([key, record]: KeyedRecord) => {
+      record.packed ??= pack(key, record.value);
+      const part = record.packed.find(({ length }) => length < left) ?? record.packed.at(-1);
+      if (part !== undefined) choose(key, part);
+    };
+    /** Returns whether all of the run's files fit. */
+    const addFiles = ([key, { value }]: KeyedRecord): boolean => {
+      const workspace = getWorkspace(value);
+      const forms = workspace === undefined ? [] : packFiles(key, workspace);
+      const part = forms.find(({ length }) => length < left);
+      if (part !== undefined) choose(toFilesKey(key), part);
+      return part === forms[0];
+    };
+    [...others, ...required].forEach(addRecord);
+    const hasLocalFiles = required.map(addFiles).includes(false);
+    optional.forEach(addRecord);
+    optional.forEach(addFiles);
     return {
       parts: [...chosen.values(), ...this.unreadable.values()],
       required: required.map(([key]) => chosen.get(key) ?? null),
       isCondensed: runs.slice(0, 1).some(([key, { packed }]) => chosen.get(key) !== packed?.[0]),
+      hasLocalFiles,
     };
   }
 
@@ -111,8 +134,8 @@ export class LmsSyncedRecords {
     return this.records.get(`exam:${id}`)?.value as Partial<ExamRecord> | undefined;
   }
 
-  private runs(): readonly (readonly [string, SyncedRecord])[] {
-    const when = ([, { value }]: readonly [string, SyncedRecord]) => (value as StoredRun).updatedAt;
+  private runs(): readonly KeyedRecord[] {
+    const when = ([, { value }]: KeyedRecord) => (value as StoredRun).updatedAt;
     return [...this.records].filter(([key]) => RUN_KEY.test(key)).sort((a, b) => when(b) - when(a));
   }
 }
@@ -142,8 +165,10 @@ function pack(key: string, value: unknown): readonly string[] {
 function fingerprintOf(key: string, value: unknown): string {
   if (RUN_KEY.test(key)) {
     const { save, outcome, hints } = value as StoredRun;
-    const { log, takenBack, world } = save as Partial<SaveFile>;
-    return JSON.stringify([log?.length, takenBack, outcome, hints, world?.goal.wrapUpFrom]);
+    const { log, takenBack, world, workspace } = save as Partial<SaveFile>;
+    // A draft changes with every key press, so it waits like the elapsed time.
+    const scripts = workspace === undefined ? [] : pickScripts(workspace).files;
+    return JSON.stringify([log?.length, takenBack, outcome, hints, world?.goal.wrapUpFrom, scripts]);
   }
   if (!key.startsWith('exam:')) return JSON.stringify(value);
   const { running, past } = value as Partial<ExamRecord>;

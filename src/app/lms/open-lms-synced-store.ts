@@ -39,6 +39,7 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
     line: stateOf(connection),
     isLong: false,
     isCondensed: false,
+    hasLocalFiles: false,
     isForeign: false,
     result: recorded,
   });
@@ -87,12 +88,12 @@ async function syncAttempt(
     const header = { writer, attempt: attempt.id, isUnscored, reported: interactions.reported };
     const serialize = (parts: readonly string[]) =>
       serializeSuspendData({ ...header, parts }, connection.limit);
-    const { parts, required, isCondensed } = records.packed(connection.limit - serialize([]).text.length);
+    const { parts, required, ...omitted } = records.packed(connection.limit - serialize([]).text.length);
     const { text, left } = serialize(parts);
     connection.send(result, text);
     updateLmsStatus({
       isLong: required.some((run) => run === null || left.includes(run)) || !connection.isSuspendDataSaved,
-      isCondensed,
+      ...omitted,
     });
   };
 
@@ -121,7 +122,10 @@ async function syncAttempt(
 /** The store counts as persistent if browser storage works or the LMS can hold the whole run. */
 function trackPersistence(browser: KeyValueStore): KeyValueStore['isPersistent'] {
   const isLasting = createStore(true);
-  const update = () => isLasting.set(browser.isPersistent.get() || !lmsStatusStore.get().isLong);
+  const update = () => {
+    const { isLong, hasLocalFiles } = lmsStatusStore.get();
+    isLasting.set(browser.isPersistent.get() || !(isLong || hasLocalFiles));
+  };
   lmsStatusStore.subscribe(update);
   browser.isPersistent.subscribe(update);
   update();

@@ -7,6 +7,7 @@ import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { archiveRun } from '../platform/store/runs.ts';
 import type { ExamRecord } from '../study/exam/exam-record.ts';
 import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
+import { isFilesKey, toFilesKey, withFiles } from './suspended-files.ts';
 
 export const SYNC_STATE_STORAGE_KEY = 'lms';
 
@@ -16,7 +17,7 @@ interface LocalSyncState {
   readonly writer: string;
   /** The suspend data that was imported last. Anything played here since then is newer. */
   readonly taken: string;
-  /** Packed runs that could not be replayed, by key. */
+  /** Packed runs that could not be replayed, and their files, by key. */
   readonly unreadable: Readonly<Record<string, string>>;
 }
 
@@ -60,13 +61,17 @@ export async function importSuspendData(
   const isNew = parseSuspendData(suspendData).writer !== before.writer && suspendData !== before.taken;
   const unreadable: Record<string, string> = {};
   const now = Date.now();
-  for (const [index, entry] of unpackSuspendEntries(suspendData).entries()) {
+  const entries = unpackSuspendEntries(suspendData);
+  for (const [index, entry] of entries.entries()) {
     const { key, value, run, part } = entry;
-    if (!isNew && before.unreadable[key] !== part) continue;
+    if (isFilesKey(key) || (!isNew && before.unreadable[key] !== part)) continue;
+    const files = entries.find((other) => other.key === toFilesKey(key));
     if (!isRecord(run)) await store.update(key, (local) => merge(key, local, value));
     // The newest run is listed first.
-    else if (!isPackageRun(lmsPackage, key) || !(await importRun(store, entry, now - index)))
+    else if (!isPackageRun(lmsPackage, key) || !(await importRun(store, entry, files?.value, now - index))) {
       unreadable[key] = part;
+      if (files !== undefined) unreadable[files.key] = files.part;
+    }
   }
   const after = { writer: before.writer, taken: isNew ? suspendData : before.taken, unreadable };
   await store.write(SYNC_STATE_STORAGE_KEY, after);
@@ -76,13 +81,15 @@ export async function importSuspendData(
 async function importRun(
   store: KeyValueStore,
   { key, value, run }: Entry,
+  files: unknown,
   updatedAt: number,
 ): Promise<boolean> {
   const { scores, ...record } = run as { readonly scores?: DesignScores };
-  const save = await import('./replay-compact-run.ts')
+  const replayed = await import('./replay-compact-run.ts')
     .then(({ replayCompactRun }) => replayCompactRun(value as CompactRun, scores))
     .catch(() => null);
-  if (save === null) return false;
+  if (replayed === null) return false;
+  const save = withFiles(replayed, files, await store.read(key));
   if (key === `run:${save.levelId}`) await archiveRun(store, save.levelId);
   await store.write(key, { ...record, version: 1, levelId: save.levelId, save, updatedAt });
   return true;

@@ -1,28 +1,23 @@
 import { type ShellState, toScriptFiles } from '#prompt';
-import type { Session } from '#session';
+import { mergeFiles, type Session } from '#session';
 
 export type Files = NonNullable<ShellState['files']>;
 
-/** Files created by redirection outlive their window and are shared by all the prompts of a session. */
-const filesBySession = new WeakMap<Session, Files>();
-const keptFiles = new WeakSet<object>();
+/** The files that windows have been given. Any other file in a window's state has just been written. */
+const knownFiles = new WeakSet<object>();
 
-/** Returns the session's files. At first, these are the level's scripts. */
+/** Returns the level's scripts and the user's files, which all the prompts of a session share. */
 export function getFiles(session: Session): Files {
-  const kept = filesBySession.get(session);
-  if (kept !== undefined) return kept;
   const scripts = toScriptFiles(session.frame().world, session.level.scripts ?? []);
-  for (const file of scripts) keptFiles.add(file);
-  filesBySession.set(session, scripts);
-  return scripts;
+  const files = mergeFiles(scripts, session.workspace.get().files);
+  for (const file of files) knownFiles.add(file);
+  return files;
 }
 
 /** Stores the files that a window has written. An older version never replaces a newer one. */
-export function keepFiles(session: Session, files: Files): void {
-  const written = files.filter((file) => !keptFiles.has(file));
-  for (const file of written) keptFiles.add(file);
-  const others = getFiles(session).filter(
-    ({ folder, name }) => !written.some((file) => file.folder === folder && file.name === name),
-  );
-  filesBySession.set(session, [...others, ...written]);
+export function keepFiles({ workspace }: Session, files: Files): void {
+  const written = files.filter((file) => !knownFiles.has(file));
+  if (written.length === 0) return;
+  for (const file of written) knownFiles.add(file);
+  workspace.set({ ...workspace.get(), files: mergeFiles(workspace.get().files, written) });
 }

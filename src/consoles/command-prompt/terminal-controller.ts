@@ -1,4 +1,4 @@
-import { type ShellState, writeUserFile } from '#prompt';
+import { checkWritable, type ShellState, writeUserFile } from '#prompt';
 import { getScriptWaits, type Session } from '#session';
 import { installedConsoles } from '../shared/installed-consoles.ts';
 import { createPipedTextFormatter } from './prompt-reader.ts';
@@ -74,20 +74,25 @@ export class TerminalController {
     );
   }
 
-  /** Closes the editor, and saves its file if `text` is given. */
-  closeEditor(text?: string): void {
+  /** Saves the editor's text. Returns false if the file can no longer be written. */
+  saveFile(path: string, text: string): boolean {
+    const { world } = this.session.frame();
+    const at = currentShellState(this.session, this.turn.terminal.place);
+    const context = { world, at, reader: createPipedTextFormatter(world.startsAtMs) };
+    if (checkWritable(context, path) !== null) return false;
+    const files = writeUserFile(context, path, { lines: text.split('\n') }, false);
     this.update(({ terminal, ...turn }) => {
-      const { world } = this.session.frame();
-      const { editing, ...at } = currentShellState(this.session, terminal.place);
-      if (editing === undefined || text === undefined)
-        return { ...turn, terminal: { ...terminal, place: at } };
-      const context = { world, at, reader: createPipedTextFormatter(world.startsAtMs) };
-      const files = writeUserFile(context, editing.path, { lines: text.split('\n') }, false);
-      const saved = print(terminal, [
-        { kind: 'text', key: 'powershell:editor.saved', params: { path: editing.path } },
-      ]);
+      const saved = print(terminal, [{ kind: 'text', key: 'powershell:editor.saved', params: { path } }]);
       return { ...turn, terminal: { ...saved, place: { ...at, files } } };
     });
+    return true;
+  }
+
+  closeEditor(): void {
+    this.update(({ terminal, ...turn }) => ({
+      ...turn,
+      terminal: { ...terminal, place: { ...terminal.place, editing: undefined } },
+    }));
   }
 
   reset(terminal: TerminalState): void {

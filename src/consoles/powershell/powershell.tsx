@@ -5,6 +5,7 @@ import { createTerminal } from '../command-prompt/terminal.ts';
 import { TerminalView } from '../command-prompt/terminal-view.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { OpenHelpContext } from '../shared/help.ts';
+import { findDraft, setDraft } from './drafts.ts';
 import { ScriptEditor } from './script-editor.tsx';
 import { getPowerShellSession } from './sessions.ts';
 import './powershell.css';
@@ -13,7 +14,14 @@ import './powershell.css';
 export function PowerShell(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('powershell');
   const control = getPowerShellSession(props.session, props.node);
-  const editing = useSyncExternalStore(control.subscribe, () => control.get().terminal.place.editing);
+  const { session, node } = props;
+  const opened = useSyncExternalStore(control.subscribe, () => control.get().terminal.place.editing);
+  const draft = useSyncExternalStore(session.workspace.subscribe, () => findDraft(session, node));
+  const editing = draft ?? opened;
+  const closeEditor = () => {
+    control.closeEditor();
+    setDraft(session, node, null);
+  };
   const restart = useCallback(
     () => control.reset(createTerminal(props.node, powerShell)),
     [control, props.node],
@@ -39,7 +47,13 @@ export function PowerShell(props: ConsoleProps): ReactNode {
       {editing === undefined ? (
         <TerminalView {...props} control={control} banner={t('window.banner')} onExit={restart} />
       ) : (
-        <ScriptEditor {...editing} onClose={(text) => control.closeEditor(text)} />
+        <ScriptEditor
+          path={editing.path}
+          text={editing.text}
+          onChange={(text) => setDraft(session, node, { path: editing.path, text })}
+          onSave={() => control.saveFile(editing.path, editing.text)}
+          onClose={closeEditor}
+        />
       )}
     </section>
   );

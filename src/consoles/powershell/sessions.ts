@@ -1,13 +1,14 @@
 import { findNodeByName, isWindowsRunning } from '#domain/selectors';
 import { powerShell } from '#prompt';
 import type { Session } from '#session';
-import { type Files, getFiles, keepFiles } from '../command-prompt/session-files.ts';
+import { type Files, keepFiles } from '../command-prompt/session-files.ts';
 import { createTerminal, print, type TerminalState } from '../command-prompt/terminal.ts';
 import { TerminalController } from '../command-prompt/terminal-controller.ts';
 
-/** What a run keeps across a reload of its tab. */
+/** What a run's windows keep across a reload of their tab. */
 interface StoredRun {
   readonly windows: Readonly<Record<string, Pick<TerminalState, 'entries' | 'nextId' | 'history'>>>;
+  /** For an exercise, which has no save that could hold them. */
   readonly files: Files;
   readonly logLength: number;
 }
@@ -32,7 +33,7 @@ function storeWindows(): void {
     const { entries, nextId, history } = controller.get().terminal;
     if (history.length > 0) windows[node] = { entries, nextId, history };
   }
-  const run: StoredRun = { windows, files: getFiles(session), logLength: session.log().length };
+  const run: StoredRun = { windows, files: session.workspace.get().files, logLength: session.log().length };
   try {
     sessionStorage.setItem(toKey(session), JSON.stringify(run));
   } catch {
@@ -55,7 +56,7 @@ function getWindows(session: Session): Windows {
   const existing = windowsBySession.get(session);
   if (existing !== undefined) return existing;
   const run = takeStoredRun(session);
-  if (run !== null) keepFiles(session, run.files);
+  if (run !== null && session.workspace.get().files.length === 0) keepFiles(session, run.files);
   const windows = { open: new Map(), stored: run?.windows ?? {} };
   windowsBySession.set(session, windows);
   return windows;
