@@ -265,6 +265,7 @@ export {
   teamPlacementSchema,
 } from './team/team-lineup.ts';
 export {
+  isValidTeamMessage,
   listActionCommands,
   MAX_SHARED_OUTPUT_LENGTH,
   MAX_TEAM_MESSAGE_LENGTH,
@@ -274,6 +275,7 @@ export {
   type TeamClock,
   type TeamCursor,
   type TeamEvent,
+  type TeamEventRequest,
   type TeamUpdate,
   type TeamVisit,
   teamEventRequestSchema,

@@ -79,12 +79,15 @@ export class TeamConnection {
 
   /** Sends actions in order, and retries while the server is unreachable. Resolves to whether it stored this one. */
   send(action: MemberAction): Promise<boolean> {
-    const request: TeamEventRequest = {
-      id: this.transport.newId(),
-      teamId: this.teamId,
-      attempt: this.attempt,
-      action,
-    };
+    return this.sendRequest(this.toRequest(action));
+  }
+
+  /** Gives an action its ID. The server stores a request only once, however often it is sent. */
+  toRequest(action: MemberAction): TeamEventRequest {
+    return { id: this.transport.newId(), teamId: this.teamId, attempt: this.attempt, action };
+  }
+
+  sendRequest(request: TeamEventRequest): Promise<boolean> {
     const sending = this.outbox.then(() => this.deliver(request));
     this.outbox = sending;
     return sending;

@@ -14,6 +14,10 @@ const key = z.string().check(z.maxLength(400));
 
 const command: z.ZodMiniType<{ type: string }, { type: string }> = z.looseObject({ type: key });
 
+const messageText = createTextLineSchema(MAX_TEAM_MESSAGE_LENGTH);
+
+export const isValidTeamMessage = (text: string): boolean => messageText.safeParse(text).success;
+
 const teamActionSchema = z.discriminatedUnion('kind', [
   /** `following` holds the other commands of an action that is applied whole or not at all. */
   z.strictObject({
@@ -28,7 +32,7 @@ const teamActionSchema = z.discriminatedUnion('kind', [
     reason: key,
     params: z.record(key, z.union([key, z.number()])),
   }),
-  z.strictObject({ kind: z.literal('message'), text: createTextLineSchema(MAX_TEAM_MESSAGE_LENGTH) }),
+  z.strictObject({ kind: z.literal('message'), text: messageText }),
   /** The member has read the briefing. */
   z.strictObject({ kind: z.literal('ready') }),
   /** The member has used the lab after the briefing. The server notes it, but stores no event. */

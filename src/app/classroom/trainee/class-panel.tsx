@@ -8,28 +8,23 @@ import { ActionButton, LinkButton, ToggleButton } from '../../shell/controls/but
 import { followCourse } from './course-access.ts';
 import { LabGradingStatus } from './lab-status.tsx';
 import type { ActiveSeat } from './seat-request.ts';
+import { SyncStatusLine } from './sync-status.tsx';
 import { TraineeName } from './trainee-name.tsx';
-import { useIsLate } from './use-is-late.ts';
 
 /**
  * The class side panel, with the sync status, the raise-hand button and instructor messages. It never blocks
  * the game.
  */
 export function TraineeClassPanel({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
-  const { t } = useTranslation(['class', 'teams']);
-  const connection = useStore(activeSeat.syncState);
+  const { t } = useTranslation('class');
   const isRaised = useStore(activeSeat.instructorChannel.isHandRaised);
-  const isLate = useIsLate(connection.waitsSince);
-  const state = connection.isUp ? (isLate ? 'late' : 'up') : 'down';
   return (
     <section className="side-part class-strip" aria-labelledby="class-strip">
       <h2 className="app-eyebrow" id="class-strip">
         {t('strip.title')}: {activeSeat.seat.settings.title}
       </h2>
       <TraineeName activeSeat={activeSeat} />
-      <p className="class-line" data-state={state} role="status">
-        {t(activeSeat.team && state !== 'up' ? `teams:sync.${state}` : `strip.${state}`)}
-      </p>
+      <SyncStatusLine activeSeat={activeSeat} />
       <LabGradingStatus activeSeat={activeSeat} />
       <DisabledAids activeSeat={activeSeat} />
       <ToggleButton

@@ -7,6 +7,7 @@ import {
   type TeamClock,
   TeamConnection,
   type TeamEvent,
+  type TeamEventRequest,
   type Teammate,
   type TeamRole,
   TeamRun,
@@ -23,6 +24,8 @@ import { whenApplied } from '../../../game/when-applied.ts';
 import { apiRequest } from '../../../platform/api/api-request.ts';
 import { createRequestId } from '../../../platform/api/request-id.ts';
 import { createStore } from '../../../platform/store/external-store.ts';
+import { TeamOutbox } from './team-outbox.ts';
+import type { UpdateTeamWork } from './team-storage.ts';
 
 /** A request that takes longer is repeated, before the server would consider the member absent. */
 const TIMEOUT_MS = 7000;
@@ -51,6 +54,12 @@ interface TeamCallbacks {
   onEnded(why: DisconnectReason): void;
 }
 
+interface TeamSeatAccess {
+  readonly token: string;
+  readonly unsent: readonly TeamEventRequest[];
+  readonly updateWork: UpdateTeamWork;
+}
+
 /** Connects a member's game to their team, and holds what the team panel shows. */
 export class TeamLink {
   readonly name: string;
@@ -64,6 +73,8 @@ export class TeamLink {
   readonly ready = createStore<readonly TeamRole[]>([]);
   /** Changes are waiting while the host has not executed this member's commands. */
   readonly syncState = createStore<DeskSyncState>({ isUp: true, waitsSince: null });
+  /** The messages, hints and pinned output that the team has not received yet. */
+  readonly outbox: TeamOutbox;
   readonly isHost: boolean;
   /** The state of the clock, as far as the server knows it. */
   readonly clock = createStore<TeamClock>('running');
@@ -74,7 +85,12 @@ export class TeamLink {
   /** The hints and the pinned output that the team already has. */
   private readonly shared = new Set<string>();
 
-  constructor(session: Session, attempt: number, visit: TeamVisit, token: string) {
+  constructor(
+    session: Session,
+    attempt: number,
+    visit: TeamVisit,
+    { token, unsent, updateWork }: TeamSeatAccess,
+  ) {
     this.name = visit.teamName;
     this.member = visit.member;
     this.attempt = attempt;
@@ -83,6 +99,7 @@ export class TeamLink {
     this.members.set(visit.update.members);
     this.token = token;
     this.connection = new TeamConnection(createTransport(token), visit, attempt);
+    this.outbox = new TeamOutbox(this.connection, unsent, updateWork);
     this.run = new TeamRun(session, attempt, visit, (action) => this.send(action));
   }
 
@@ -119,6 +136,7 @@ export class TeamLink {
       callbacks.onUpdate(update);
     };
     onUpdate(this.firstUpdate);
+    this.outbox.resend();
     void this.connection.listen({
       onUpdate,
       onOffline: () => {
@@ -138,7 +156,8 @@ export class TeamLink {
   }
 
   private receive(game: Game, event: TeamEvent, { onHand }: TeamCallbacks): void {
-    const { n, member, attempt, action } = event;
+    const { n, id, member, attempt, action } = event;
+    this.outbox.remove(id);
     if (action.kind === 'left') {
       this.departures.set([...this.departures.get(), event]);
       this.messages.set(
@@ -167,7 +186,7 @@ export class TeamLink {
     );
     for (const action of [...hints, ...output]) {
       const key = serializeCanonical(action);
-      if (!this.shared.has(key)) void this.send(action);
+      if (!this.shared.has(key)) this.outbox.add(action);
       this.shared.add(key);
     }
   }

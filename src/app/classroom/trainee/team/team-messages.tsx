@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MAX_TEAM_MESSAGE_LENGTH } from '#classroom';
+import { isValidTeamMessage, MAX_TEAM_MESSAGE_LENGTH } from '#classroom';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { showNotice } from '../../../play/messages/notices.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
@@ -17,6 +17,7 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
   const { t } = useTranslation('teams');
   const members = useStore(team.members);
   const messages = useStore(team.messages);
+  const unsent = useStore(team.outbox.unsent);
   const log = useRef<HTMLDivElement>(null);
   const [hasUnread, setUnread] = useState(false);
   useEffect(() => notifyWhileHidden(team, log.current, setUnread), [team]);
@@ -28,7 +29,7 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
         data-unread={hasUnread}
         role="log"
         aria-label={t('messages.title')}
-        tabIndex={messages.length > 0 ? 0 : undefined}
+        tabIndex={messages.length + unsent.length > 0 ? 0 : undefined}
       >
         <div>
           {messages.map(({ n, member, text, author }) => (
@@ -36,6 +37,20 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
               <strong>{author ?? getMemberName(members, member)}:</strong> {text}
             </p>
           ))}
+          {unsent.map(
+            ({ id, action, isRejected }) =>
+              action.kind === 'message' && (
+                <p key={id}>
+                  <strong>{getMemberName(members, team.member)}:</strong> {action.text}{' '}
+                  <em className="team-unsent">{t(isRejected ? 'messages.rejected' : 'messages.unsent')}</em>{' '}
+                  {isRejected && (
+                    <ActionButton size="small" onPress={() => team.outbox.remove(id)}>
+                      {t('messages.discard')}
+                    </ActionButton>
+                  )}
+                </p>
+              ),
+          )}
         </div>
       </div>
       <MessageForm team={team} />
@@ -76,17 +91,18 @@ function MessageForm({ team }: { readonly team: TeamLink }) {
   const { t } = useTranslation('teams');
   const [draft, setDraft] = useState('');
   const [hasFailed, setFailed] = useState(false);
-  const send = async () => {
+  const send = () => {
     // Text that is pasted from a console can contain tabs.
     const text = draft.replace(/\s+/g, ' ').trim();
     if (text === '') return;
+    const isValid = isValidTeamMessage(text);
+    setFailed(!isValid);
+    if (!isValid) return;
     setDraft('');
-    const isSent = await team.send({ kind: 'message', text });
-    setFailed(!isSent);
-    if (!isSent) setDraft((newer) => newer || text);
+    team.outbox.add({ kind: 'message', text });
   };
   return (
-    <Form className="team-message-form" onSubmit={() => void send()}>
+    <Form className="team-message-form" onSubmit={send}>
       <InputField label={t('messages.field')} value={draft} autoComplete="off" onChange={setDraft} />
       <ActionButton type="submit">{t('messages.send')}</ActionButton>
       <FieldErrors messages={hasFailed ? [t('messages.failed', { limit: MAX_TEAM_MESSAGE_LENGTH })] : []} />

@@ -18,6 +18,8 @@ export function TeamPanel(props: {
   const { team, roles } = props;
   const { t } = useTranslation('teams');
   const members = useStore(team.members);
+  // A member who has been moved to a team of their own can still have a message for the earlier one.
+  const hasUnsent = useStore(team.outbox.unsent).some(({ action }) => action.kind === 'message');
   useRoleChangeNotice(team.member, roles);
   const isLate = useIsLate(useStore(team.syncState).waitsSince);
   useEffect(() => {
@@ -37,7 +39,7 @@ export function TeamPanel(props: {
         ))}
       </dl>
       {props.children}
-      {members.length > 1 && <TeamMessages team={team} />}
+      {(members.length > 1 || hasUnsent) && <TeamMessages team={team} />}
     </section>
   );
 }

@@ -2,7 +2,7 @@ import { teamRoutes, type VisitResponse } from '#api';
 import { getAttemptNumber, getTeamDisconnectReason, type SavedDeskState } from '#classroom';
 import { simVersion } from '#domain';
 import { err, ok } from '#kernel';
-import { isAnswerKnown, START_REAL_TIME } from '#session';
+import { isAnswerKnown, type Session, START_REAL_TIME } from '#session';
 import type { GameSetup } from '../../../game/game-setup.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../../../game/lab-rules.ts';
 import { pausedPacer } from '../../../game/paused-pacer.ts';
@@ -10,7 +10,6 @@ import type { Connectable, RunRequest } from '../../../game/run-request.ts';
 import { apiRequest } from '../../../platform/api/api-request.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import type { KeyValueStore } from '../../../platform/store/key-value-store.ts';
-import { readSeat, writeSeat } from '../../../platform/store/stored-seat.ts';
 import { createDeskLink } from '../desk-link.ts';
 import type { FoundSeat } from '../find-seat.ts';
 import { createInstructorChannel } from '../instructor-channel.ts';
@@ -19,6 +18,14 @@ import { type RestoredRun, restoreLatestRun } from '../restore-seat-run.ts';
 import { createSeatDetails, DEBRIEF_PAGE, isUnstarted, type SeatDetails } from '../seat-request.ts';
 import { reportPauses } from './team-clock.tsx';
 import { TeamLink } from './team-link.ts';
+import {
+  createTeamWorkUpdater,
+  getLocalTeamWork,
+  type LocalTeamWork,
+  readTeamSeat,
+  type UpdateTeamWork,
+  updateTeamSeat,
+} from './team-storage.ts';
 
 /** Opens a team's lab from the server's copy of the run, which is the only one that all members share. */
 export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly details: SeatDetails }> {
@@ -32,7 +39,7 @@ export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly
     mode: 'team',
     key: pin,
     async restore({ services: { storage }, signal }) {
-      const stored = await readSeat(storage, pin);
+      const stored = await readTeamSeat(storage, pin);
       if (stored === null) return err({ kind: 'join' } as const);
       const { token } = stored;
       signal.throwIfAborted();
@@ -50,11 +57,12 @@ export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly
       knownTeam = visit.teamId;
       // The member can be in the debrief of their earlier team.
       if (hasMoved) navigate({ screen: 'class', pin }, 'replace');
-      await writeSeat(storage, pin, { ...stored, seat });
+      await updateTeamSeat(storage, pin, (latest) => ({ ...latest, seat }));
       const isRunning = run.session.frame().world.goal.outcome === 'running';
       const needsBriefing =
         isRunning && (stored.seat === null || hasMoved || isUnstarted(run.session, false));
-      return ok(await createSetup({ storage, pin, token, needsBriefing, onRestart }, reply.value, run));
+      const context = { storage, pin, token, needsBriefing, onRestart, work: getLocalTeamWork(stored) };
+      return ok(await createSetup(context, reply.value, run));
     },
   };
 }
@@ -67,17 +75,29 @@ function toRefusal(code: string): FoundSeat {
 interface SetupContext extends Pick<SeatDetails, 'token' | 'needsBriefing'> {
   readonly storage: KeyValueStore;
   readonly pin: string;
+  readonly work: LocalTeamWork;
   onRestart(state: SavedDeskState | undefined): void;
 }
 
+/** Stores the member's files, which the team's log does not contain. Returns a function that stops. */
+function saveFiles({ workspace }: Session, run: string, updateWork: UpdateTeamWork): () => void {
+  return workspace.subscribe(
+    () => void updateWork((work) => ({ ...work, files: { run, workspace: workspace.get() } })),
+  );
+}
+
 async function createSetup(
-  { storage, pin, token, needsBriefing, onRestart }: SetupContext,
+  { storage, pin, token, needsBriefing, work, onRestart }: SetupContext,
   { seat, visit, notice }: VisitResponse,
   { session, memory }: RestoredRun,
 ): Promise<GameSetup<'team'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const { deskToken } = visit;
-  const team = new TeamLink(session, getAttemptNumber(memory, session), visit, token);
+  const attempt = getAttemptNumber(memory, session);
+  const updateWork = createTeamWorkUpdater(storage, pin);
+  const team = new TeamLink(session, attempt, visit, { token, unsent: work.unsent ?? [], updateWork });
+  const runKey = `${visit.teamId}:${attempt}`;
+  if (work.files?.run === runKey) session.workspace.set(work.files.workspace);
   if (deskToken !== null && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
   const host = deskToken === null ? null : createDeskLink(session, memory, deskToken);
   const relayed = createInstructorChannel(session, [], () => {});
@@ -117,7 +137,9 @@ async function createSetup(
       const stopRelaying = host?.channel.isHandRaised.subscribe(() => {
         if (!channel.isHandRaised.get()) void team.send({ kind: 'hand', isRaised: false });
       });
+      const stopSaving = saveFiles(session, runKey, updateWork);
       return () => {
+        stopSaving();
         stopRelaying?.();
         stopFollowing();
         stopReporting?.();
