@@ -1,12 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
+import { FOLDER_NAME } from '../../src/cli/windows/folders.ts';
 import { productRoot } from '../../src/courseware/product-root.ts';
 import type { WindowsNode } from './windows-node.ts';
 
 const TEMPLATES = join(import.meta.dirname, 'windows');
-/** Every version extracts to this folder, so a new one finds the data of the previous one. */
-const FOLDER = 'Cluster Room';
 
 /** Notepad needs a byte order mark to recognize UTF-8, but the command interpreter cannot read one. */
 function fillTemplate(name: string, version: string, app: string): Uint8Array {
@@ -33,5 +32,5 @@ export function zipWindowsFolder(
     [`${app}/node-LICENSE.txt`, node.license],
     ...packageFiles.map((name) => [`${app}/${name}`, readFileSync(join(productRoot, name))] as const),
   ];
-  return zipSync(Object.fromEntries(files.map(([name, bytes]) => [`${FOLDER}/${name}`, bytes])));
+  return zipSync(Object.fromEntries(files.map(([name, bytes]) => [`${FOLDER_NAME}/${name}`, bytes])));
 }

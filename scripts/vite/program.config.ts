@@ -27,7 +27,11 @@ export default defineConfig({
     outDir: 'program',
     license: { fileName: 'licences.md' },
     rolldownOptions: {
-      input: { 'cluster-room': 'src/cli/program.ts', verifier: 'src/cli/verifier.ts' },
+      input: {
+        'cluster-room': 'src/cli/program.ts',
+        verifier: 'src/cli/verifier.ts',
+        'windows-launcher': 'src/cli/windows-launcher.ts',
+      },
       output: {
         entryFileNames: 'cli/[name].js',
         chunkFileNames: 'cli/[name].js',

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
+import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
 /**
@@ -12,5 +13,24 @@ export async function probeServer(url: string, signal: AbortSignal) {
     return { status: response.statusCode, body: await text(response) };
   } catch {
     return null;
+  }
+}
+
+/** A listening program accepts immediately, but some versions of Windows take seconds to refuse. */
+const CONNECT_TIMEOUT_MS = 500;
+
+/**
+ * Whether a program already accepts local connections on a port. Listening does not reveal that on Windows, where
+ * one program can bind 127.0.0.1 while another has bound all addresses, and then receives its local requests.
+ */
+export async function isLocalPortInUse(port: number): Promise<boolean> {
+  const socket = connect(port, '127.0.0.1');
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) });
+    return true;
+  } catch {
+    return false;
+  } finally {
+    socket.destroy();
   }
 }

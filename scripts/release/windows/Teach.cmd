@@ -5,11 +5,13 @@ setlocal
 title Cluster Room class server
 set "APP=%~dp0@APP@"
 set "DATA=%~dp0data"
+set "CLUSTER_ROOM_LAUNCHER=Teach.cmd"
 if not exist "%APP%\node.exe" goto notExtracted
 if not exist "%DATA%" mkdir "%DATA%"
 if not exist "%DATA%" goto readOnly
-"%APP%\node.exe" --disable-warning=ExperimentalWarning "%APP%\program\cli\cluster-room.js" class %* --data "%DATA%"
-if errorlevel 1 goto failed
+"%APP%\node.exe" "%APP%\program\cli\windows-launcher.js" class %* --data "%DATA%"
+rem A crash has a negative exit code.
+if %errorlevel% neq 0 goto failed
 exit /b 0
 
 :notExtracted

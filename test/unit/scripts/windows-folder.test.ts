@@ -48,3 +48,15 @@ it('the ZIP file has launchers with Windows line endings, a program folder for i
   expect(launcher).toContain('set "APP=%~dp0app-9.8.7"\r\n');
   expect(launcher).not.toMatch(/@APP@|[^\r]\n/);
 });
+
+it.each([
+  ['Play.cmd', 'CLUSTER_ROOM_DATA=%~dp0data'],
+  ['Teach.cmd', 'CLUSTER_ROOM_LAUNCHER=Teach.cmd'],
+])('%s sets %s, and keeps its window open after a negative exit code', (name, variable) => {
+  const node = { executable: toExecutable('22.13.0'), license: Buffer.from('MIT') };
+  const launcher = strFromU8(
+    unzipSync(zipWindowsFolder('9.8.7', [], node))[`Cluster Room/${name}`] ?? expect.fail(),
+  );
+  expect(launcher).toContain(`set "${variable}"`);
+  expect(launcher).toContain('if %errorlevel% neq 0 goto failed');
+});
