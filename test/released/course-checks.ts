@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 import type { ClassFindings, ClassRecord, CourseReview, Gradebook } from '#classroom';
 import { Instructor, listGrades } from '../support/class/archive-client.ts';
 import { Candidate } from '../support/class/candidate.ts';
-import type { InstructorClient } from '../support/class/instructor-client.ts';
+import { CourseTrainee } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
 import { questionBank } from '../support/class/test-server.ts';
 import type { Upgrade } from './center-checks.ts';
 import {
+  type AssessmentFixture,
   type CourseFixture,
   FINISHED_TEAM_LAB,
   RUNNING_CHALLENGE,
@@ -15,7 +17,7 @@ import {
   SANDBOX_LAB,
   YEAR,
 } from './fixture-types.ts';
-import { readFixture, readJsonFixture } from './fixtures.ts';
+import { listVersionsWith, readFixture, readJsonFixture } from './fixtures.ts';
 
 const POLLING = { timeout: 60_000 };
 
@@ -34,6 +36,12 @@ function withTeamMembers({ mistakes, topics }: CourseReview, { activities }: Gra
 export function checkCourseResults(upgrade: Upgrade): void {
   const { course, responses, team, yearResults } = readCourses(upgrade);
   const gradebook = responses[`trainer/classes/${course.id}/gradebook`] as Gradebook;
+
+  /** A review's findings are not stored. They are computed in the background, and have their own test. */
+  const getStoredReview = (review: CourseReview) =>
+    upgrade.release === '13'
+      ? withTeamMembers(review, gradebook)
+      : { mistakes: review.mistakes, topics: review.topics };
 
   /** Checks the data that courses have stored since rules version 13. */
   async function expectTeamYearVotesAndVoidedGrade(
@@ -70,9 +78,7 @@ export function checkCourseResults(upgrade: Upgrade): void {
   it('keeps the class list, gradebooks, homework deadlines, course review and plan', async () => {
     for (const [path, response] of Object.entries(responses))
       expect(await upgrade.server.instructor.request('GET', path), path).toMatchObject(
-        path.endsWith('/review') && upgrade.release === '13'
-          ? withTeamMembers(response as CourseReview, gradebook)
-          : response,
+        path.endsWith('/review') ? getStoredReview(response as CourseReview) : response,
       );
   });
 
@@ -90,6 +96,21 @@ export function checkCourseResults(upgrade: Upgrade): void {
     );
     expect(listGrades(await read('gradebook'))).toEqual(listGrades(gradebook));
   });
+
+  if (listVersionsWith('assessments.json', [upgrade.release]).length > 0)
+    it('keeps the learning gain, and the tokens and personal codes of a roster', async () => {
+      const { url, instructor } = upgrade.server;
+      const recorded = readJsonFixture<AssessmentFixture>(`${upgrade.release}/assessments.json`);
+      const { id, pin } = recorded.course;
+      expect(await instructor.request('GET', `trainer/courses/${id}/test-results`)).toMatchObject(
+        recorded.results,
+      );
+      for (const { name, code, token } of recorded.trainees)
+        for (const one of [token, (await CourseTrainee.join(url, pin, name, code)).token])
+          expect(await new InstructorClient(url).setToken(one).request('GET', 'course')).toMatchObject({
+            trainee: { name, code },
+          });
+    });
 
   it('loads the course archive with the same grades', async () => {
     const { url, instructor: trainer } = upgrade.server;

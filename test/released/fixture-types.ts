@@ -1,4 +1,5 @@
 import type { ClassRecord, DeskOverview, TeamEvent } from '#classroom';
+import type { CourseTestResults } from '#exam';
 import type { ScormVersion } from '#lms';
 import type { ExamRecord } from '../../src/app/study/exam/exam-record.ts';
 import type { Solution } from '../support/class/solution.ts';
@@ -69,6 +70,14 @@ export interface CourseFixture {
   readonly ltiLab: RunningLab;
   /** The instructor API's responses, by path. */
   readonly responses: Readonly<Record<string, object>>;
+}
+
+/** `assessments.json`, since rules version 15: a course with a roster, a pretest and a posttest. */
+export interface AssessmentFixture {
+  readonly course: ClassRecord;
+  /** The trainees who have joined, with their personal codes. */
+  readonly trainees: readonly { readonly name: string; readonly code: string; readonly token: string }[];
+  readonly results: CourseTestResults;
 }
 
 /** A run in a SCORM package. */

@@ -10,10 +10,12 @@ import { loadCustomLevel } from '../../src/app/game/custom-levels/load-custom-le
 import { readStoredScores } from '../../src/app/game/design-scores/stored-design-scores.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';
 import { parseAnswerHistory } from '../../src/app/platform/progress/answer-history.ts';
+import { FINDING_HISTORY_KEY, parseFindingHistory } from '../../src/app/platform/progress/finding-history.ts';
 import { importStudyData } from '../../src/app/platform/progress/import-study-data.ts';
 import { parseProgressFile } from '../../src/app/platform/progress/parse-progress-file.ts';
 import { parseProgress } from '../../src/app/platform/progress/progress.ts';
 import { type ProgressFile, readStudyData } from '../../src/app/platform/progress/progress-file.ts';
+import { ASSESSMENTS_KEY, parseAssessments } from '../../src/app/platform/progress/quiz.ts';
 import { parseReviewSchedule } from '../../src/app/platform/progress/review-schedule.ts';
 import { parseCustomLevelIndex } from '../../src/app/platform/store/custom-level-index.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
@@ -32,6 +34,12 @@ import { readReleasedBank } from './released-bank.ts';
 import { isRecordedVersion } from './saved-runs.ts';
 
 const readCenter = (release: string) => readJsonFixture<ServerFixture>(`${release}/center.json`);
+
+const studyParsers: Readonly<Record<string, (value: unknown) => unknown>> = {
+  'study:history': parseAnswerHistory,
+  [ASSESSMENTS_KEY]: parseAssessments,
+  [FINDING_HISTORY_KEY]: parseFindingHistory,
+};
 
 async function storeWith(key: string, value: unknown): Promise<KeyValueStore> {
   const store = createInMemoryStore();
@@ -69,7 +77,7 @@ function checkBrowserProfiles(versions: readonly string[]): void {
       },
       evidence: async (value) => expect(await runEvidenceCommand(value)).toMatch(/^0 /),
       practice: (value) => expect(parseReviewSchedule(value)).toMatchObject(value),
-      study: (value) => expect(parseAnswerHistory(value)).toMatchObject(value),
+      study: (value, key) => expect(studyParsers[key]?.(value)).toMatchObject(value),
       progress: (value) => expect(parseProgress(value)).toMatchObject(value),
       'own-levels': (value) => expect(parseCustomLevelIndex(value)).toEqual(value),
       async level(value, key) {

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { ClassRecord } from '#classroom';
 import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
+import { FORM_LENGTH } from '#exam';
 import { createSession, playYear, scriptedOperator } from '#session';
 import { getBuiltInLevel } from '../../../test/levels/support.ts';
 import { play, solutionOf, splitSolution } from '../../../test/support/class/solution.ts';
@@ -11,6 +12,7 @@ import {
   importRun,
   importText,
   reloadAtRoute,
+  seedBrowserStore,
 } from '../../../test/support/screens/game-page.ts';
 import { LAW_FIRM, startYear } from '../../../test/support/years.ts';
 import { type Recording, settle, writeJsonFixture } from './recording.ts';
@@ -37,6 +39,7 @@ export class BrowserRecorder {
   async record(room: ClassRecord, course: ClassRecord): Promise<void> {
     // Without the scene, the rack room shows the wiring list.
     await blockRackScene(this.page);
+    await this.takePretest();
     await this.importSolution('28-the-red-light', true);
     await this.importSolution('04-first-virtual-server', false);
     await this.reportProblem();
@@ -76,6 +79,21 @@ export class BrowserRecorder {
     await this.open('#/');
     await importText(this.page, JSON.stringify(session.save()));
     await skipButton(this.page).waitFor();
+  }
+
+  /** The pretest is offered only after the first lab. The release rewrites this progress with its next result. */
+  private async takePretest(): Promise<void> {
+    const { page } = this;
+    const firstLab = { medal: 'gold', bestLostUserMs: 0, runs: 1, wins: 1 };
+    await this.open('#/');
+    await seedBrowserStore(page, 'progress', { version: 1, levels: { '00-first-five-minutes': firstLab } });
+    await this.open('#/practice/study/assessment');
+    await this.click('Start pretest');
+    for (let number = 1; number <= FORM_LENGTH; number++) {
+      await page.getByText(`Question ${number} of ${FORM_LENGTH}`).waitFor();
+      await this.click('I don’t know');
+    }
+    await this.button('Start posttest').waitFor();
   }
 
   private async reportProblem(): Promise<void> {
@@ -149,7 +167,8 @@ export class BrowserRecorder {
       if (await startButton.isVisible()) break;
       const options = page.locator('.question input');
       if ((await options.count()) > 0) await options.first().press('Space');
-      await this.click('Next');
+      // An exhibit that loads late can move the button away from the pointer.
+      await this.button('Next').press('Enter');
     }
     await page
       .getByRole('button', { name: new RegExp(`^Task \\d+, ${kind}`) })

@@ -9,6 +9,7 @@ import { InstructorClient } from '../../../test/support/class/instructor-client.
 import { LtiPlatform } from '../../../test/support/class/lti-platform.ts';
 import { ServerProcess } from '../../../test/support/class/server-process.ts';
 import { findFreePort } from '../../../test/support/free-port.ts';
+import { recordAssessments } from './assessments.ts';
 import { BrowserRecorder } from './browser.ts';
 import { recordClass, recordExamSession, tokens } from './class-and-exam.ts';
 import { CUSTOM_EXAM, createCourse, recordCourses } from './courses.ts';
@@ -58,6 +59,7 @@ async function recordActivities(recording: Recording, lms: LtiPlatform): Promise
     until: Date.now() + 4 * HOUR_MS,
   });
   const { remaining, ...exam } = await recordExamSession(recording, sitting);
+  await recordAssessments(recording);
   await recordCourses(recording, course, lms);
   writeJsonFixture(folder, 'center', {
     recordedAt: Date.now(),

@@ -27,8 +27,6 @@ export async function recordClass(
   { id, pin, settings }: ClassRecord,
 ): Promise<Solution> {
   const { server, instructor, folder } = recording;
-  const solution = solutionOf(getBuiltInLevel(settings.levelId), Number(pin));
-  const [first, rest] = splitSolution(solution);
   const open = async (name: string) => DeskClient.open(server.url, await joinAs(recording, pin, name));
   const [finished, running, offline, faulted] = [
     await open('Finished'),
@@ -36,6 +34,8 @@ export async function recordClass(
     await open('Offline'),
     await open('Faulted'),
   ];
+  const solution = solutionOf(getBuiltInLevel(settings.levelId), finished.seat.seed);
+  const [first, rest] = splitSolution(solution);
   play(finished.desk.session, solution);
   play(running.desk.session, first);
   const [synced, unsynced] = splitSolution(first);
