@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { productVersion } from '#version';
 import type { ServerFixture } from '../released/fixture-types.ts';
 import { readFixture, readJsonFixture } from '../released/fixtures.ts';
@@ -101,6 +101,42 @@ describe.runIf(WINDOWS_NODE !== '' && canTestPlatform('wine', 'wineserver'))(
       expect(desks.map(({ name, row }) => [name, row?.lostUserMs])).toEqual(
         fixture.desks.map(({ name, row }) => [name, row?.lostUserMs]),
       );
+    });
+
+    it('takes over the classes and the firewall path of 1.1.0, whose launcher then starts the new version', async () => {
+      const earlier = join(folder.root, 'Downloads', 'cluster-room-1.1.0-windows', 'Cluster Room');
+      const fixture = readJsonFixture<ServerFixture>('14/center.json');
+      for (const name of ['data', 'app-earlier']) mkdirSync(join(earlier, name), { recursive: true });
+      writeFileSync(join(earlier, 'data/classes.db'), readFixture('14/classes.db'));
+      for (const name of ['Teach.cmd', 'app-earlier/node.exe']) writeFileSync(join(earlier, name), '');
+      rmSync(join(folder.path, 'data'), { recursive: true, force: true });
+      const countDesks = async () => (await (await signIn(fixture.password)).desks(fixture.class.id)).length;
+
+      folder.path = join(folder.root, 'Downloads', 'cluster-room-windows (1)', 'Cluster Room');
+      folder.extract(zip);
+      expect(await teach()).toContain('Your data was moved');
+      expect(await countDesks()).toBe(fixture.desks.length);
+      expect((await promisify(execFile)('ps', ['-e', '-ww', '-o', 'args'])).stdout).toMatch(
+        /app-earlier.node\.exe.*cluster-room\.js/,
+      );
+
+      await folder.stop();
+      const updated = folder.path;
+      folder.path = earlier;
+      await teach();
+      folder.path = updated;
+      expect(await countDesks()).toBe(fixture.desks.length);
+    });
+
+    it.each([
+      ['cluster-room.js', /stopped unexpectedly.*Press any key/s],
+      ['windows-launcher.js', /Press any key/],
+    ])('keeps the window open if %s ends with a negative exit code', async (entry, expected) => {
+      const file = join(folder.path, APP, 'program/cli', entry);
+      const original = readFileSync(file);
+      onTestFinished(() => writeFileSync(file, original));
+      writeFileSync(file, 'process.exit(-1073741819)');
+      expect(await folder.launch('Play.cmd', [], /Press any key/)).toMatch(expected);
     });
 
     it('says why it cannot store its data', async () => {

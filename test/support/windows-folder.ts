@@ -12,7 +12,8 @@ const WAIT = { timeout: 60_000, interval: 200 };
 /** The Windows folder under Wine, at a path with a space and an umlaut. */
 export class WindowsFolder {
   readonly root = mkdtempSync(join(tmpdir(), 'cluster-room-wine-'));
-  readonly path = join(this.root, 'Kurs Räume', 'Cluster Room');
+  /** The folder in which `extract` and `launch` work. */
+  path = join(this.root, 'Kurs Räume', 'Cluster Room');
   readonly #env = {
     ...process.env,
     LC_ALL: 'C.UTF-8',
