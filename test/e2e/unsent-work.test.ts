@@ -62,7 +62,7 @@ it('a team message and a hint survive a reload while offline, and arrive exactly
   await say(anna, 'first');
   await say(anna, 'second');
   await chooseFrom(anna, 'help', /^Hint 1/);
-  expect(await readMessages(anna)).toEqual(['Anna: first Not sent yet', 'Anna: second Not sent yet']);
+  expect(await readMessages(anna)).toEqual(['Anna: first (not sent yet)', 'Anna: second (not sent yet)']);
   expect(await findScreenProblems(anna, 'unsent team messages', '.team-panel')).toEqual([]);
 
   await reopen(anna);

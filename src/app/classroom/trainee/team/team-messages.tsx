@@ -20,6 +20,10 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
   const unsent = useStore(team.outbox.unsent);
   const log = useRef<HTMLDivElement>(null);
   const [hasUnread, setUnread] = useState(false);
+  const discard = (id: string) => {
+    log.current?.focus();
+    team.outbox.remove(id);
+  };
   useEffect(() => notifyWhileHidden(team, log.current, setUnread), [team]);
   return (
     <>
@@ -29,7 +33,7 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
         data-unread={hasUnread}
         role="log"
         aria-label={t('messages.title')}
-        tabIndex={messages.length + unsent.length > 0 ? 0 : undefined}
+        tabIndex={messages.length + unsent.length > 0 ? 0 : -1}
       >
         <div>
           {messages.map(({ n, member, text, author }) => (
@@ -44,7 +48,7 @@ export function TeamMessages({ team }: { readonly team: TeamLink }) {
                   <strong>{getMemberName(members, team.member)}:</strong> {action.text}{' '}
                   <em className="team-unsent">{t(isRejected ? 'messages.rejected' : 'messages.unsent')}</em>{' '}
                   {isRejected && (
-                    <ActionButton size="small" onPress={() => team.outbox.remove(id)}>
+                    <ActionButton size="small" onPress={() => discard(id)}>
                       {t('messages.discard')}
                     </ActionButton>
                   )}
