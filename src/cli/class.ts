@@ -24,7 +24,7 @@ import { openBrowser } from './open-browser.ts';
 import { exitCodes, type Output, reportUsageError } from './output.ts';
 import { offerPasswordReset, RESET_PROMPT } from './password-prompt.ts';
 import { describeForbiddenPort } from './port-errors.ts';
-import { probeServer } from './probe-server.ts';
+import { probeServer, requireFreeLocalPort } from './probe-server.ts';
 import { createScormPackager } from './scorm-packager.ts';
 
 /** The default address to listen on, because every computer in the classroom must be able to connect. */
@@ -62,6 +62,7 @@ const loadBuiltInLevel = (id: string): CompiledLevel | null =>
 /** Starts listening. Returns null on success, or the reason for the failure. */
 async function listen({ app }: ClassServer, port: number, host: string): Promise<UsageError | null> {
   try {
+    await requireFreeLocalPort(port, host);
     await app.listen({ port, host });
     return null;
   } catch (error) {

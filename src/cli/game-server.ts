@@ -9,7 +9,7 @@ import {
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
-import { probeServer } from './probe-server.ts';
+import { isLocalPortInUse, probeServer } from './probe-server.ts';
 
 /** The build output folder. The relative path is the same from the sources and from the packaged program. */
 export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
@@ -68,6 +68,7 @@ export function createClassroomStaticHandler() {
  * the player's progress would appear to be lost.
  */
 export async function serveGame(port: number, handler: RequestListener): Promise<Server | ListenFailure> {
+  if (await isLocalPortInUse(port)) return (await isGameRunning(port)) ? 'alreadyRuns' : 'taken';
   const server = createServer(handler);
   return new Promise((done, failed) => {
     server.once('listening', () => done(server));

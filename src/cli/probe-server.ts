@@ -34,3 +34,9 @@ export async function isLocalPortInUse(port: number): Promise<boolean> {
     socket.destroy();
   }
 }
+
+/** Fails as `listen` does on other systems, if a server on `host` would share its local requests. */
+export async function requireFreeLocalPort(port: number, host: string): Promise<void> {
+  if (['0.0.0.0', '127.0.0.1'].includes(host) && (await isLocalPortInUse(port)))
+    throw Object.assign(new Error(`Port ${port} is in use`), { code: 'EADDRINUSE' });
+}

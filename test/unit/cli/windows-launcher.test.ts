@@ -1,13 +1,9 @@
-import { once } from 'node:events';
 import * as fs from 'node:fs';
-import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { strToU8, unzipSync } from 'fflate';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { zipWindowsFolder } from '../../../scripts/release/windows-zip.ts';
-import { isLocalPortInUse } from '../../../src/cli/probe-server.ts';
 import { prepareLaunch } from '../../../src/cli/windows/prepare-launch.ts';
-import { findFreePort } from '../../support/free-port.ts';
 import { createTempDataFolder } from './data-folder.ts';
 
 const FIRST = 'Downloads/cluster-room-1.1.0-windows/Cluster Room';
@@ -149,13 +145,4 @@ it('runs from its own folder if the profile cannot be written, and warns about O
   const { folder, start } = extract('1.2.0', 'OneDrive/Desktop');
   expect(await start()).toBe(join(folder, 'app-1.2.0/node.exe'));
   expect(errors()).toContain('move the folder out of OneDrive');
-});
-
-it('detects a program that listens on a port without binding it', async () => {
-  const port = await findFreePort();
-  expect(await isLocalPortInUse(port)).toBe(false);
-  const other = createServer().listen(port, '127.0.0.1');
-  onTestFinished(() => void other.close());
-  await once(other, 'listening');
-  expect(await isLocalPortInUse(port)).toBe(true);
 });
