@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { normalizePath, type UserConfig } from 'vite';
@@ -28,6 +29,16 @@ function nameTranslationChunk(id: string): string | null {
   return language === undefined ? null : `${language}-${getTranslationPart(namespace)}-texts`;
 }
 
+/** Vite's own list, which the `deny` option replaces. */
+const DENIED_BY_DEFAULT = [
+  '.env',
+  '.env.*',
+  '*.{crt,pem,key,p12,pfx,cer,der}',
+  '.npmrc',
+  '.yarnrc.yml',
+  '**/.git/**',
+];
+
 /** `scripts/build.ts` starts compiling the content itself, so that it can report progress. */
 export function createGameConfig(content?: Promise<Modules>): UserConfig {
   const licenses = licenseNotices();
@@ -54,7 +65,11 @@ export function createGameConfig(content?: Promise<Modules>): UserConfig {
       ],
     },
     worker: { plugins: () => [licenses.collect()] },
-    server: { host: '127.0.0.1' },
+    server: {
+      host: '127.0.0.1',
+      // `npm start` keeps its copies of the progress in the repository.
+      fs: { deny: [...DENIED_BY_DEFAULT, `${normalizePath(resolve(root, 'progress'))}/**`] },
+    },
     // Use the strictest supported policy, so that browser tests catch any violation.
     preview: {
       host: '127.0.0.1',

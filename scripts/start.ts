@@ -1,20 +1,25 @@
-// Usage: npx tsx scripts/start.ts [--port <number>]
+// Usage: npx tsx scripts/start.ts [--port <number>] [--data <folder>]
 // Opens the game's port, and then builds the game if necessary. Until it is built, browsers see the progress.
 import { localGameUrl, serveGame } from '../src/cli/game-server.ts';
 import { exitCodes, type Output } from '../src/cli/output.ts';
+import { createSoloGameHandler } from '../src/cli/progress-routes.ts';
 import { createRootCliCommand } from '../src/cli/run.ts';
 import { runCliCommand } from '../src/cli/run-command.ts';
-import { reportServerStart, type ServeOptions } from '../src/cli/serve.ts';
+import { reportServerStart, resolveDataFolder, type ServeOptions } from '../src/cli/serve.ts';
 import { createStdioOutput } from '../src/cli/stdio.ts';
+import { productRoot } from '../src/courseware/product-root.ts';
 import { openBuildRecords } from './build-records.ts';
 import { type BuildProgress, buildInChildProcess } from './start/build-process.ts';
 import { createProgressHandler } from './start/progress-handler.ts';
 
-async function serveAndBuild({ port }: ServeOptions, output: Output): Promise<number> {
+async function serveAndBuild({ port, data }: ServeOptions, output: Output): Promise<number> {
+  // A logoff can wipe the home folder, but the repository must survive for the game to start again.
+  const dataFolder = resolveDataFolder(data || productRoot, output);
+  if (dataFolder === null) return exitCodes.badInput;
   let progress: BuildProgress | null = null;
   const server = await serveGame(
     port,
-    createProgressHandler(() => progress),
+    createProgressHandler(() => progress, createSoloGameHandler(dataFolder)),
   );
   const exitCode = reportServerStart(server, port, output);
   // This check is synchronous, so no request can be answered from an outdated build.

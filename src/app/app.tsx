@@ -6,6 +6,7 @@ import { type MouseEvent, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView, ReportProblemContext } from '#ui';
 import { challengeViews } from './challenge/lazy-views.ts';
+import { DiskCopyWarning } from './game/saves/disk-copy-warning.tsx';
 import { CourseScreen } from './home/course/course-screen.tsx';
 import { useRememberModule } from './home/course/last-module.ts';
 import { TitleScreen } from './home/title/title-screen.tsx';
@@ -121,6 +122,7 @@ export function App() {
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
       {!showsRoom(route) && <NewBuildNotice />}
+      {!showsRoom(route) && <DiskCopyWarning />}
       <BlockedEditNotice />
       <EngineErrorNotice />
       <ProblemReportDialog screen={route.screen} />

@@ -1,10 +1,11 @@
 import './platform/configure-zod.ts';
-import { StrictMode } from 'react';
+import { type ReactNode, StrictMode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
 import { i18n, initI18n } from '#i18n';
 import { App, preloadPlayScreen } from './app.tsx';
+import { hasDiskCopy } from './platform/routes/page-host.ts';
 import {
   bindSettingsToPage,
   getEffectiveLanguage,
@@ -33,14 +34,16 @@ export async function startApp(): Promise<void> {
 
   const root = createRoot(container);
   // Render synchronously. Everything is loaded, and time slicing would only delay the first screen.
-  flushSync(() =>
-    root.render(
-      <StrictMode>
-        <ServicesProvider value={services}>
-          <App />
-        </ServicesProvider>
-      </StrictMode>,
-    ),
-  );
+  const render = (page: ReactNode) =>
+    flushSync(() =>
+      root.render(
+        <StrictMode>
+          <ServicesProvider value={services}>{page}</ServicesProvider>
+        </StrictMode>,
+      ),
+    );
+  if (hasDiskCopy())
+    await (await import('./home/restore/start-disk-copy.tsx')).startDiskCopy(services, render);
+  render(<App />);
   registerOfflineWorker();
 }

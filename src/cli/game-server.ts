@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import {
   createServer,
   type IncomingMessage,
@@ -13,6 +13,7 @@ import { isLocalPortInUse, probeServer } from './probe-server.ts';
 
 /** The build output folder. The relative path is the same from the sources and from the packaged program. */
 export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
+const PAGE_FILE = join(DIST_FOLDER, 'index.html');
 /** The Content-Security-Policy header: the strictest policy that the game supports. */
 const CONTENT_SECURITY_POLICY = "default-src 'self'; img-src 'self' data:";
 /** The headers of a page that the server generates. */
@@ -48,17 +49,17 @@ export function createGameStaticHandler() {
 }
 
 /** Like `createGameStaticHandler`, but marks the page so that it shows the links for joining a class. */
-export function createClassroomStaticHandler() {
+export const createClassroomStaticHandler = () => createMarkedPageHandler('class');
+
+/** Adds a `data-` attribute to the page, which tells it what this server offers. */
+export function createMarkedPageHandler(mark: 'class' | 'disk-copy') {
   const serveFile = createGameStaticHandler();
   return (request: IncomingMessage, response: ServerResponse): void => {
-    if (!/^\/(?:index\.html)?(?:\?|$)/.test(request.url ?? '')) {
+    if (!/^\/(?:index\.html)?(?:\?|$)/.test(request.url ?? '') || !existsSync(PAGE_FILE)) {
       serveFile(request, response);
       return;
     }
-    const page = readFileSync(join(DIST_FOLDER, 'index.html'), 'utf8').replace(
-      '<html',
-      '<html data-class=""',
-    );
+    const page = readFileSync(PAGE_FILE, 'utf8').replace('<html', `<html data-${mark}=""`);
     response.writeHead(200, PAGE_HEADERS).end(page);
   };
 }

@@ -1,4 +1,4 @@
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { createClassCliCommand } from './class-command.ts';
 import { parsePort } from './option-parsers.ts';
 import type { Output } from './output.ts';
@@ -19,6 +19,12 @@ export function createRootCliCommand(invocation: CliInvocation): Command {
       'port to listen on (each port has its own saved progress)',
       parsePort,
       DEFAULT_PORT,
+    )
+    .addOption(
+      new Option(
+        '--data <folder>',
+        'folder for the copy of your progress (default: .cluster-room in your home folder)',
+      ).env('CLUSTER_ROOM_DATA'),
     )
     .option('--no-open', 'do not open the browser')
     .addCommand(createClassCliCommand(invocation))

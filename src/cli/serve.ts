@@ -1,19 +1,35 @@
 import type { Server } from 'node:http';
-import { createGameStaticHandler, type ListenFailure, localGameUrl, serveGame } from './game-server.ts';
+import { homedir } from 'node:os';
+import { join, resolve, sep } from 'node:path';
+import { DIST_FOLDER, type ListenFailure, localGameUrl, serveGame } from './game-server.ts';
 import { openBrowser } from './open-browser.ts';
 import { MAX_PORT } from './option-parsers.ts';
 import { exitCodes, type Output, reportUsageError } from './output.ts';
 import { describeForbiddenPort } from './port-errors.ts';
+import { createSoloGameHandler } from './progress-routes.ts';
 
 export interface ServeOptions {
   readonly port: number;
   readonly open: boolean;
+  readonly data?: string;
+}
+
+/** Returns the absolute data folder. If the game would serve it as files, reports that and returns null. */
+export function resolveDataFolder(folder: string, output: Output): string | null {
+  if (!(resolve(folder) + sep).startsWith(DIST_FOLDER + sep)) return resolve(folder);
+  reportUsageError(output, {
+    message: 'The data folder cannot be inside the folder that contains the game’s web files.',
+    remedy: `Set --data to a folder outside "${DIST_FOLDER}".`,
+  });
+  return null;
 }
 
 /** Starts the game server, which runs until it is interrupted. Returns the exit code. */
 export async function runServeCommand(options: ServeOptions, output: Output): Promise<number> {
   const { port } = options;
-  const exitCode = reportServerStart(await serveGame(port, createGameStaticHandler()), port, output);
+  const dataFolder = resolveDataFolder(options.data || join(homedir(), '.cluster-room'), output);
+  if (dataFolder === null) return exitCodes.badInput;
+  const exitCode = reportServerStart(await serveGame(port, createSoloGameHandler(dataFolder)), port, output);
   if (exitCode === exitCodes.ok && options.open) await openBrowser(localGameUrl(port));
   return exitCode;
 }
@@ -35,7 +51,6 @@ function describeListenFailure(reason: Exclude<ListenFailure, 'alreadyRuns'>, po
   return {
     message: `Port ${port} is already in use by another program.`,
     remedy: `Close that program, or specify a different port, such as --port ${port === MAX_PORT ? port - 1 : port + 1}.
-  Progress is stored separately for each port. Your medals and saves remain available on port ${port}.
-  To transfer your progress, export it from Settings. Then open the game on the new port and import the file.`,
+  Browsers store progress separately for each port. On the new port, the game offers the copy that it keeps on disk.`,
   };
 }

@@ -1,4 +1,5 @@
 export { decodeText, type TextFileError } from './decode-text.ts';
+export { DISK_COPY_HEADER, DISK_COPY_PATH, type DiskCopy, type DiskCopyList } from './disk-copy.ts';
 export { findFileName, isYamlName, normalizeFileName } from './file-names.ts';
 export {
   collectionLimits,

@@ -19,7 +19,7 @@ export const zipLimits: FileLimits = { bytes: 8 * 1024 * 1024, depth: 0, kind: '
 /** Limits for JSON files. Progress and evidence files can contain several saves, so they may be larger. */
 export const jsonLimits = {
   save: { bytes: 8 * 1024 * 1024, depth: 100, kind: 'save' },
-  progress: { bytes: 32 * 1024 * 1024, depth: 100, kind: 'progress' },
+  progress: { bytes: 256 * 1024 * 1024, depth: 100, kind: 'progress' },
   evidence: { bytes: 32 * 1024 * 1024, depth: 100, kind: 'evidence' },
 } as const satisfies Readonly<Record<string, FileLimits>>;
 

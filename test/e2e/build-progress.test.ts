@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import type { BuildProgress } from '../../scripts/start/build-process.ts';
 import { createProgressHandler } from '../../scripts/start/progress-handler.ts';
-import { localGameUrl, serveGame } from '../../src/cli/game-server.ts';
+import { createGameStaticHandler, localGameUrl, serveGame } from '../../src/cli/game-server.ts';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { findFreePort } from '../support/free-port.ts';
@@ -11,7 +11,7 @@ it('shows the progress and the error of a build, and then loads the game at the 
   const port = await findFreePort();
   const server = await serveGame(
     port,
-    createProgressHandler(() => progress),
+    createProgressHandler(() => progress, createGameStaticHandler()),
   );
   if (typeof server === 'string') throw new Error(`The server did not start: ${server}`);
   onTestFinished(() => void server.close());

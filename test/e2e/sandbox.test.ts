@@ -151,12 +151,13 @@ describe('the sandbox', () => {
     await waitForNoFaults(page);
   });
 
-  it('exports a regular save that replaces the current run when it is imported', async () => {
+  it('exports a regular save that can take the place of the current run after an import', async () => {
     const save = await exportRun(page);
     expect(openSave(save, () => null).ok).toBe(true);
     await repairButton(page).click();
     await leaveDesign(page);
     await importText(page, JSON.stringify(save));
+    await button(page, 'Open imported run').click();
     await repairButton(page).waitFor();
     expect(page.url()).toContain(DESIGN);
   });

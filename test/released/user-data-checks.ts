@@ -11,16 +11,17 @@ import { readStoredScores } from '../../src/app/game/design-scores/stored-design
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';
 import { parseAnswerHistory } from '../../src/app/platform/progress/answer-history.ts';
 import { FINDING_HISTORY_KEY, parseFindingHistory } from '../../src/app/platform/progress/finding-history.ts';
-import { importStudyData } from '../../src/app/platform/progress/import-study-data.ts';
+import { mergeStudyRecords } from '../../src/app/platform/progress/merge-records.ts';
 import { parseProgressFile } from '../../src/app/platform/progress/parse-progress-file.ts';
 import { parseProgress } from '../../src/app/platform/progress/progress.ts';
-import { type ProgressFile, readStudyData } from '../../src/app/platform/progress/progress-file.ts';
+import { type ProgressFile, readProgressFile } from '../../src/app/platform/progress/progress-file.ts';
 import { ASSESSMENTS_KEY, parseAssessments } from '../../src/app/platform/progress/quiz.ts';
 import { parseReviewSchedule } from '../../src/app/platform/progress/review-schedule.ts';
 import { parseCustomLevelIndex } from '../../src/app/platform/store/custom-level-index.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/platform/store/key-value-store.ts';
 import { parseRun, type RunRecord } from '../../src/app/platform/store/runs.ts';
 import { readSandboxOrigin } from '../../src/app/platform/store/sandbox-origin.ts';
+import { findKeyRule } from '../../src/app/platform/store/store-keys.ts';
 import { readSeat } from '../../src/app/platform/store/stored-seat.ts';
 import { parseExamRecord } from '../../src/app/study/exam/exam-record.ts';
 import { hashQuestionBank, loadBankForRunningExam } from '../../src/app/study/exam/question-bank.ts';
@@ -110,6 +111,7 @@ function checkBrowserProfiles(versions: readonly string[]): void {
     it.each(Object.entries(profile))('opens %s', async (key, value) => {
       const check = checks[key.split(':')[0] ?? ''] ?? expect.fail();
       await check(value, key);
+      expect(findKeyRule(key)).not.toBeNull();
     });
   });
 }
@@ -125,8 +127,8 @@ function checkExportedFiles(versions: readonly string[]): void {
       expect(parsed).toMatchObject(data);
       for (const run of parsed.runs) await expectRunToOpen(run);
       const store = createInMemoryStore();
-      await importStudyData(store, parsed.study);
-      expect(await readStudyData(store)).toMatchObject(file.study ?? {});
+      await mergeStudyRecords(store, parsed.study);
+      expect((await readProgressFile(store)).study).toMatchObject(file.study ?? {});
     },
   );
 

@@ -73,6 +73,10 @@ export class InstalledPackage {
       Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$|^NODE_ENV$/.test(name)),
     );
     const path = `${join(this.folder, 'bin')}${delimiter}${process.env['PATH']}`;
-    return { cwd: this.folder, env: { ...env, PATH: path }, maxBuffer: 1 << 26 };
+    return {
+      cwd: this.folder,
+      env: { ...env, PATH: path, CLUSTER_ROOM_DATA: join(this.folder, 'data') },
+      maxBuffer: 1 << 26,
+    };
   }
 }

@@ -26,8 +26,8 @@ export function stubBrowser(): void {
   );
 }
 
-/** Returns the services of a browser with empty storage. */
-export function openBrowser(): Promise<AppServices> {
-  vi.stubGlobal('window', { clusterRoomKeeper: createInMemoryStore() });
+/** Returns the services of a browser, by default with empty storage. */
+export function openBrowser(storage = createInMemoryStore()): Promise<AppServices> {
+  vi.stubGlobal('window', { clusterRoomKeeper: storage });
   return openServices();
 }

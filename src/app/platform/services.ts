@@ -8,10 +8,12 @@ import { EXAM_LOCKS_KEY, type ExamLock, parseExamLocks } from './store/exam-lock
 import { useStore } from './store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from './store/key-value-store.ts';
 import { parseSettings, type Settings } from './store/settings.ts';
+import { type WatchedStore, watchStore } from './store/watched-store.ts';
 
 /** Application-wide stores, created once before the first render. `storage` is the underlying storage. */
 export interface AppServices {
   readonly storage: KeyValueStore;
+  readonly onStorageChange: WatchedStore['onChange'];
   readonly settings: CrossTabStore<Settings>;
   readonly progress: CrossTabStore<Progress>;
   readonly ownLevels: CrossTabStore<CustomLevelIndex>;
@@ -20,14 +22,14 @@ export interface AppServices {
 
 /** Opens browser storage and loads the settings, progress, custom level index and exam locks from it. */
 export async function openServices(): Promise<AppServices> {
-  const storage = await (window.clusterRoomKeeper ?? openKeyValueStore());
+  const storage = watchStore(await (window.clusterRoomKeeper ?? openKeyValueStore()));
   const [settings, progress, ownLevels, examLocks] = await Promise.all([
     openCrossTabStore(storage, 'settings', parseSettings),
     openCrossTabStore(storage, 'progress', parseProgress),
     openCrossTabStore(storage, 'own-levels', parseCustomLevelIndex),
     openCrossTabStore(storage, EXAM_LOCKS_KEY, parseExamLocks),
   ]);
-  return { storage, settings, progress, ownLevels, examLocks };
+  return { storage, onStorageChange: storage.onChange, settings, progress, ownLevels, examLocks };
 }
 
 /** Returns the selected language, or the best match for the browser's languages if none is selected. */

@@ -1,9 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hasDiskCopy } from '../platform/routes/page-host.ts';
 import { ActionButton } from './controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog } from './controls/dialog.tsx';
 
-const PARAGRAPHS = ['nothingSent', 'browser', 'server', 'lms'] as const;
+const PARAGRAPHS = ['nothingSent', 'browser', 'disk', 'server', 'lms'] as const;
 
 /** Opens the trainee's summary of `docs/operators/privacy.md`. */
 export function PrivacyButton({ kind }: { readonly kind?: 'quiet' }) {
@@ -18,7 +19,7 @@ export function PrivacyButton({ kind }: { readonly kind?: 'quiet' }) {
       {isOpen && (
         <ModalDialog title={t('privacy.title')} onClose={close}>
           <DialogBody isTextOnly>
-            {PARAGRAPHS.map((key) => (
+            {PARAGRAPHS.filter((key) => key !== 'disk' || hasDiskCopy()).map((key) => (
               <p key={key} className="app-text">
                 {t(`privacy.${key}`)}
               </p>

@@ -50,6 +50,10 @@ export async function expandDebrief(page: Page): Promise<void> {
 export async function importRun(page: Page, session: Session): Promise<void> {
   await importText(page, JSON.stringify(session.save()));
   const ended = session.frame().world.goal.outcome !== 'running';
+  // If the level has another run, the import asks before it opens this one.
+  const open = page.getByRole('button', { name: 'Open imported run' });
+  await open.or(page.locator('body:not(:has(input[type=file][accept*=json]))')).waitFor();
+  if (await open.isVisible()) await open.click();
   await page.waitForURL(ended ? /#\/debrief\// : /#\/(?:play|sandbox)\//);
   if (ended) await expandDebrief(page);
   else await page.locator('.play .top').waitFor();

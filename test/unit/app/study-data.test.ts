@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { DAY_MS } from '#kernel';
-import { importStudyData } from '../../../src/app/platform/progress/import-study-data.ts';
+import { mergeStudyRecords } from '../../../src/app/platform/progress/merge-records.ts';
 import { parseProgressFile } from '../../../src/app/platform/progress/parse-progress-file.ts';
-import { readStudyData } from '../../../src/app/platform/progress/progress-file.ts';
+import { readProgressFile } from '../../../src/app/platform/progress/progress-file.ts';
 import { createQuiz } from '../../../src/app/platform/progress/quiz.ts';
 import {
   getReviewQueue,
@@ -19,8 +19,7 @@ const items = createQuestions('run', 3);
 const released = readJsonFixture<{ practice: { cards: object } }>('10/browser.json').practice;
 
 const exportStudy = async (storage: KeyValueStore) =>
-  parseProgressFile(JSON.parse(JSON.stringify({ version: 1, study: await readStudyData(storage) })))?.study ??
-  {};
+  parseProgressFile(JSON.parse(JSON.stringify(await readProgressFile(storage))))?.study ?? {};
 
 async function study(id: string, storage = createInMemoryStore()): Promise<KeyValueStore> {
   const stores = await openStudyStores(storage, items);
@@ -35,14 +34,14 @@ it('restores all study data from a progress file', async () => {
   const exported = await exportStudy(await study('run-0'));
   expect(Object.keys(exported)).toHaveLength(5);
   const target = createInMemoryStore();
-  await importStudyData(target, exported);
+  await mergeStudyRecords(target, exported);
   expect(await exportStudy(target)).toEqual(exported);
 });
 
 it('merges an import without losing or duplicating anything', async () => {
   const [exported, target] = [await exportStudy(await study('run-0')), await study('run-1')];
-  await importStudyData(target, exported);
-  await importStudyData(target, exported);
+  await mergeStudyRecords(target, exported);
+  await mergeStudyRecords(target, exported);
   const { history, schedule, placement } = await openStudyStores(target, items);
   expect(Object.values(history.get().questions).map((events) => events.length)).toEqual([1, 1]);
   expect(Object.keys(schedule.get().cards).toSorted()).toEqual(['run-0', 'run-1']);
@@ -59,7 +58,7 @@ it('keeps the more recently reviewed card', async () => {
   ]) {
     const storage = createInMemoryStore();
     await storage.write('practice', mine);
-    await importStudyData(storage, { practice: theirs });
+    await mergeStudyRecords(storage, { practice: theirs });
     expect(await storage.read('practice')).toEqual(newer);
   }
 });
@@ -80,12 +79,12 @@ it.each([
       },
     },
   ],
-  ['keys that are not study data', { settings: {}, 'exam:planning': {} }],
+  ['keys that are not study data', { settings: {}, trainer: 'token', 'exam:planning': {} }],
 ])('changes nothing when importing %s', async (_name, data) => {
   const storage = await study('run-0');
   const before = [await storage.keys(), await exportStudy(storage)];
   expect(data).toBeDefined();
-  await importStudyData(storage, data ?? {});
+  await mergeStudyRecords(storage, data ?? {});
   expect([await storage.keys(), await exportStudy(storage)]).toEqual(before);
 });
 
@@ -93,7 +92,7 @@ it('keeps the cards of release 8a3d0fce through practice, export and import with
   const storage = createInMemoryStore();
   await storage.write('practice', released);
   const target = createInMemoryStore();
-  await importStudyData(target, await exportStudy(await study('run-0', storage)));
+  await mergeStudyRecords(target, await exportStudy(await study('run-0', storage)));
   const { schedule, history } = await openStudyStores(target, items);
   expect(Object.keys(released.cards).length).toBeGreaterThan(10);
   expect(schedule.get().cards).toMatchObject(released.cards);

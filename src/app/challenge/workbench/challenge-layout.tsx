@@ -4,6 +4,7 @@ import type { RatedTrial } from '#session';
 import { useMinWidth } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { DiskCopyWarning } from '../../game/saves/disk-copy-warning.tsx';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { getMarkedHardwareStore } from '../../game/selection.ts';
 import type { GameLayoutProps } from '../../play/challenge-views.ts';
@@ -106,6 +107,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
           <div className="challenge-notices">
             <StorageWarning />
             <NewBuildNotice />
+            <DiskCopyWarning />
             <BackToEditorLink game={game} />
             {game.can.controls && <PreviousDesignOffer bench={bench} />}
           </div>

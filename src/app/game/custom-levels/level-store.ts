@@ -49,17 +49,6 @@ export async function openStoredLevel(
   return openCrossTabStore(storage, key, (stored) => parseStoredLevel(stored) ?? opened);
 }
 
-/** Returns the files of every custom level. */
-export async function readAllCustomLevels({
-  storage,
-  ownLevels,
-}: AppServices): Promise<readonly LevelFileContents[]> {
-  const levels = await Promise.all(
-    Object.keys(ownLevels.get()).map((id) => readCustomLevelFiles(storage, id)),
-  );
-  return levels.filter((level) => level !== null);
-}
-
 /**
  * Creates or replaces a custom level. Existing runs are unaffected, because each contains its own copy of the
  * level.

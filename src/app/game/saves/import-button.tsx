@@ -1,56 +1,51 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { toChallengeId } from '#session/activities';
-import { findSandboxId } from '../../platform/routes/sandbox-ids.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { FileButton } from '../../shell/controls/file-button.tsx';
+import type { ImportResult } from './import-file.ts';
+import { getRunRoute } from './run-route.ts';
 
-/** Imports a progress file or a save. The import code loads only after a file is selected. */
+/** Imports a progress file, a save or exam evidence. The import code loads only after a file is selected. */
 export function ImportButton({ className }: { readonly className?: string }) {
   const { t } = useTranslation('app');
   const services = useServices();
-  const [message, setMessage] = useState<{ readonly kind: 'done' | 'error'; readonly text: string } | null>(
-    null,
-  );
+  const [message, setMessage] = useState<Extract<ImportResult, { text: string }> | null>(null);
+  const show = (result: ImportResult) => {
+    if (result.kind === 'run') navigate(getRunRoute(result.levelId, result.hasEnded));
+    else if (result.kind === 'evidence')
+      navigate({ screen: 'practice', path: [result.examId, result.number] });
+    else setMessage(result);
+  };
   const handleFile = async (file: File) => {
+    setMessage({ kind: 'progress', text: t('import.working') });
     const { readImportFileText } = await import('./read-import.ts');
     const text = await readImportFileText(file);
-    if (!text.ok) {
-      setMessage({ kind: 'error', text: text.error });
-      return;
-    }
+    if (!text.ok) return show({ kind: 'refused', text: text.error });
     const { importSaveOrProgress } = await import('./import-file.ts');
-    const result = await importSaveOrProgress(text.value, services);
-    if (result.kind === 'run') {
-      const { levelId } = result;
-      const sandboxId = findSandboxId(levelId);
-      const challengeId = toChallengeId(levelId);
-      if (sandboxId !== null) navigate({ screen: 'sandbox', sandboxId });
-      else if (challengeId !== null) navigate({ screen: 'year', levelId: challengeId, isRun: true });
-      else
-        navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
-      return;
-    }
-    setMessage({ kind: result.kind === 'progress' ? 'done' : 'error', text: result.text });
+    show(await importSaveOrProgress(text.value, services));
   };
+  const showFailure = () => show({ kind: 'refused', text: t('import.failed') });
+  const isError = message?.kind === 'refused';
   return (
     <>
       <FileButton
         className={className}
         accept={['application/json', '.json']}
-        onSelect={([file]) => void handleFile(file)}
+        onSelect={([file]) => void handleFile(file).catch(showFailure)}
       >
         {t('import.button')}
       </FileButton>
       {message !== null && (
-        <p
-          className="app-notice"
-          data-kind={message.kind}
-          role={message.kind === 'error' ? 'alert' : 'status'}
-        >
+        <p className="app-notice" data-kind={isError ? 'error' : 'done'} role={isError ? 'alert' : 'status'}>
           {message.text}
         </p>
+      )}
+      {message?.kind === 'archived' && (
+        <ActionButton kind="primary" autoFocus onPress={() => void message.open().then(show, showFailure)}>
+          {t('import.openRun')}
+        </ActionButton>
       )}
     </>
   );

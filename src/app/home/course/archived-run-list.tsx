@@ -1,5 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { toChallengeId } from '#session/activities';
+import { getRunRoute } from '../../game/saves/run-route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, getRunSeed, restoreArchivedRun } from '../../platform/store/runs.ts';
@@ -24,6 +26,7 @@ export function ArchivedRunList({
     const seed = getRunSeed(run);
     return [
       new Date(at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' }),
+      ...(toChallengeId(run.levelId) === null ? [] : [t('aside.year')]),
       t(`aside.outcome.${run.outcome}`),
       ...(seed === null ? [] : [t('aside.seed', { seed })]),
     ].join(' · ');
@@ -73,8 +76,7 @@ function ArchivedRunItem(props: {
     // Swap the level's current run with the archived one.
     const { archiveLevelRun } = await import('../../game/level-runs.ts');
     await archiveLevelRun(services, levelId, () => restoreArchivedRun(services.storage, props.archivedRun));
-    const isRunning = run.outcome === 'running';
-    navigate(isRunning ? { screen: 'play', levelId, seed: null } : { screen: 'debrief', levelId });
+    navigate(getRunRoute(levelId, run.outcome !== 'running'));
   };
   return (
     <li>

@@ -1,5 +1,4 @@
 import { useCallback, useEffect, useState } from 'react';
-import { toChallengeId } from '#session/activities';
 import { isSandboxLevelId } from '../../platform/routes/sandbox-ids.ts';
 import { useServices } from '../../platform/services.ts';
 import { type ArchivedRun, readArchivedRuns } from '../../platform/store/runs.ts';
@@ -11,9 +10,7 @@ export function useArchivedRuns(): readonly [readonly ArchivedRun[], () => void]
   const read = useCallback(
     () =>
       void readArchivedRuns(storage).then((all) =>
-        setRuns(
-          all.filter(({ run }) => !isSandboxLevelId(run.levelId) && toChallengeId(run.levelId) === null),
-        ),
+        setRuns(all.filter(({ run }) => !isSandboxLevelId(run.levelId))),
       ),
     [storage],
   );

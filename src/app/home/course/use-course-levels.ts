@@ -1,6 +1,7 @@
 import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import type { Skill } from '#levels';
+import { toYearLevelId } from '#session/activities';
 import {
   findModuleOfLevel,
   formatLabNumber,
@@ -50,7 +51,7 @@ export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
       module,
       labNumber: formatLabNumber(id),
       run,
-      archivedRuns: archivedRuns.filter((archived) => archived.run.levelId === id),
+      archivedRuns: archivedRuns.filter(({ run }) => [id, toYearLevelId(id)].includes(run.levelId)),
       progress,
       state: progress.wins > 0 ? 'mastered' : run?.outcome === 'running' ? 'running' : 'open',
       skills,

@@ -2,10 +2,12 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatPercent } from '#i18n';
 import { productVersion } from '#version';
+import { toFailure } from '../../game/disk-copy/copy-requests.ts';
 import { deleteAllData } from '../../game/saves/delete-user-data.ts';
+import { describeDiskCopyFailure } from '../../game/saves/disk-copy-warning.tsx';
 import { ImportButton } from '../../game/saves/import-button.tsx';
 import { exportAllData } from '../../game/saves/user-data.ts';
-import { readLmsPackage } from '../../platform/routes/page-host.ts';
+import { hasDiskCopy, readLmsPackage } from '../../platform/routes/page-host.ts';
 import { useServices, useSettings } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { motionChoices, textSizes, themeChoices } from '../../platform/store/settings.ts';
@@ -19,6 +21,7 @@ import { RangeInput } from '../../shell/controls/input.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { PrivacyButton } from '../../shell/privacy-button.tsx';
 import { ReportProblemButton } from '../../shell/problem/report-button.tsx';
+import { DiskCopySettings } from '../restore/disk-copy-settings.tsx';
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
 
@@ -130,10 +133,23 @@ function StorageSettings() {
   const services = useServices();
   const isPersistent = useStore(services.storage.isPersistent);
   const [isConfirming, setIsConfirming] = useState(false);
+  const [resetError, setResetError] = useState<string | null>(null);
+  const reset = () => {
+    setIsConfirming(false);
+    setResetError(null);
+    deleteAllData(services).then(
+      () => announce(t('settings.resetDone')),
+      (error: unknown) => setResetError(describeDiskCopyFailure(toFailure(error))),
+    );
+  };
+  const keptKey = hasDiskCopy() ? 'diskCopy.kept' : 'settings.kept';
   return (
     <SectionCard className="settings-card" title={t('settings.keeping')}>
-      <p className="app-text">{t(isPersistent ? 'settings.kept' : 'settings.notKept')}</p>
-      {isPersistent && evictsStorageAfterAWeek() && <p className="app-text">{t('settings.forgets')}</p>}
+      <p className="app-text">{t(isPersistent ? keptKey : 'settings.notKept')}</p>
+      {isPersistent && evictsStorageAfterAWeek() && !hasDiskCopy() && (
+        <p className="app-text">{t('settings.forgets')}</p>
+      )}
+      {hasDiskCopy() && <DiskCopySettings />}
       <div className="app-row">
         <ActionButton onPress={() => void exportAllData(services)}>{t('settings.export')}</ActionButton>
         <ImportButton />
@@ -144,16 +160,18 @@ function StorageSettings() {
           </ActionButton>
         )}
       </div>
+      {resetError !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {t('diskCopy.notDeleted')} {resetError}
+        </p>
+      )}
       {isConfirming && (
         <ConfirmDialog
           title={t('settings.resetTitle')}
-          body={t('settings.resetBody')}
+          body={t(hasDiskCopy() ? 'diskCopy.resetBody' : 'settings.resetBody')}
           confirm={t('settings.resetConfirm')}
           onCancel={() => setIsConfirming(false)}
-          onConfirm={() => {
-            setIsConfirming(false);
-            void deleteAllData(services).then(() => announce(t('settings.resetDone')));
-          }}
+          onConfirm={reset}
         />
       )}
     </SectionCard>

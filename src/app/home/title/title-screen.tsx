@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { hasSkippedLab } from '../../platform/progress/core-course.ts';
 import { getTrackProgress, tracks } from '../../platform/progress/tracks.ts';
-import { isFromClassServer } from '../../platform/routes/page-host.ts';
+import { hasDiskCopy, isFromClassServer } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
@@ -29,7 +29,7 @@ export function TitleScreen() {
   const courseRoute = useCourseRoute();
   // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0 && !progress.position;
-  const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek();
+  const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek() && !hasDiskCopy();
   // Most visitors to a class server have come for a class.
   const nextKind = isFromClassServer() ? undefined : 'primary';
   return (

@@ -1,22 +1,28 @@
+import { isRecord } from '#kernel';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import type { RunRecord } from '../store/runs.ts';
-import type { Settings } from '../store/settings.ts';
-import type { Progress } from './progress.ts';
+import {
+  type ArchivedRun,
+  hasGradedRunInProgress,
+  type RunRecord,
+  readArchivedRuns,
+  readLatestRuns,
+} from '../store/runs.ts';
+import { parseSettings, type Settings } from '../store/settings.ts';
+import { findKeyRule } from '../store/store-keys.ts';
+import { type Progress, parseProgress } from './progress.ts';
 
-/** An export of the trainee's settings, progress, runs and custom levels, for transfer to another browser. */
+/** An export of the keys that `storeKeys` assigns to a field. Earlier releases omit the last three fields. */
 export interface ProgressFile {
   readonly format: 'cluster-room-progress';
   readonly version: 1;
   readonly settings: Settings;
   readonly progress: Progress;
   readonly runs: readonly RunRecord[];
-  /** Each custom level's files, by name. Exports from earlier releases have no levels. */
+  /** Each custom level's files, by name. */
   readonly levels: readonly Readonly<Record<string, string>>[];
-  /**
-   * The review schedule, answer history, tests, custom quiz and solved tasks, by storage key. They
-   * are validated on import. Exports from earlier releases have none.
-   */
+  /** The other values, by storage key. They are validated on import. */
   readonly study: Readonly<Record<string, unknown>>;
+  readonly archivedRuns: readonly Omit<ArchivedRun, 'key'>[];
 }
 
 export function createProgressFile(
@@ -25,22 +31,48 @@ export function createProgressFile(
   runs: readonly RunRecord[],
   levels: ProgressFile['levels'] = [],
   study: ProgressFile['study'] = {},
+  archivedRuns: ProgressFile['archivedRuns'] = [],
 ): ProgressFile {
-  return { format: 'cluster-room-progress', version: 1, settings, progress, runs, levels, study };
+  const format = 'cluster-room-progress';
+  return { format, version: 1, settings, progress, runs, levels, study, archivedRuns };
 }
 
-/** Reads the study data without parsing it, so that the title page does not need the parsers. */
-export async function readStudyData(storage: KeyValueStore): Promise<ProgressFile['study']> {
-  const study: Record<string, unknown> = {};
-  const keys = [
-    'practice',
-    'study:history',
-    'study:placement',
-    'study:quiz',
-    'study:assessments',
-    'study:findings',
-    'performance-tasks',
-  ];
-  for (const key of keys) study[key] = await storage.read(key);
-  return study;
+/** Reads a field's values without parsing them, so that the title page does not need the parsers. */
+async function readField(storage: KeyValueStore, field: 'levels' | 'study') {
+  const keys = (await storage.keys()).filter((key) => findKeyRule(key)?.field === field);
+  return Promise.all(keys.map(async (key) => [key, await storage.read(key)] as const));
+}
+
+/** Returns the files of every custom level. `importCustomLevels` adds them to another browser. */
+export async function exportCustomLevels(storage: KeyValueStore): Promise<ProgressFile['levels']> {
+  return (await readField(storage, 'levels')).flatMap(([, level]) =>
+    isRecord(level) && isRecord(level['files']) ? [level['files'] as Record<string, string>] : [],
+  );
+}
+
+/** An exam's seed determines its questions, which could be looked up in another copy of the game. */
+function withholdExamInProgress(study: Awaited<ReturnType<typeof readField>>) {
+  return study
+    .filter(([key]) => !key.startsWith('exam-room:'))
+    .map(([key, value]) => {
+      const isExam = key.startsWith('exam:') && isRecord(value);
+      return [key, isExam ? { ...value, running: null } : value] as const;
+    });
+}
+
+/** Collects everything in a store that belongs to the learner. */
+export async function readProgressFile(storage: KeyValueStore, isLmsPackage = false): Promise<ProgressFile> {
+  const runs: RunRecord[] = [];
+  // A save contains the causes and the solution, so a graded run is exported only after it has ended.
+  for (const run of await readLatestRuns(storage))
+    if (!(await hasGradedRunInProgress(storage, run.levelId))) runs.push(run);
+  const study = await readField(storage, 'study');
+  return createProgressFile(
+    parseSettings(await storage.read('settings')),
+    parseProgress(await storage.read('progress')),
+    runs,
+    await exportCustomLevels(storage),
+    Object.fromEntries(isLmsPackage ? withholdExamInProgress(study) : study),
+    (await readArchivedRuns(storage)).map(({ at, run }) => ({ at, run })),
+  );
 }

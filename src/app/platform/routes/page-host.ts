@@ -4,6 +4,9 @@ import { hrefOf, type Route } from './route.ts';
 /** Whether the class server served this page. That server adds a `data-class` attribute to it. */
 export const isFromClassServer = (): boolean => document.documentElement.dataset['class'] !== undefined;
 
+/** Whether the program that served this page keeps a copy of the progress on disk. */
+export const hasDiskCopy = (): boolean => document.documentElement.dataset['diskCopy'] !== undefined;
+
 /** Returns the configuration of the SCORM package that contains this page, or null outside a package. */
 export function readLmsPackage(): LmsPackageConfig | null {
   const json = document.documentElement.dataset['lms'];

@@ -69,13 +69,21 @@ export async function readLatestRuns(store: KeyValueStore): Promise<readonly Run
 export async function archiveRun(store: KeyValueStore, levelId: string): Promise<void> {
   const found = await store.read(RUN_PREFIX + levelId);
   if (found === undefined) return;
-  await store.write(`${ARCHIVE_PREFIX}${levelId}:${Date.now()}`, found);
+  await addToArchive(store, levelId, found, Date.now());
   await store.remove(RUN_PREFIX + levelId);
 }
 
-/** Adds a run directly to the archive. */
-export async function writeArchivedRun(store: KeyValueStore, run: RunRecord): Promise<void> {
-  await store.write(`${ARCHIVE_PREFIX}${run.levelId}:${Date.now()}`, run);
+/** Adds a run to the archive under the first free time from `at`, and returns its key. */
+export async function addToArchive(
+  store: KeyValueStore,
+  levelId: string,
+  run: unknown,
+  at: number,
+): Promise<string> {
+  const key = `${ARCHIVE_PREFIX}${levelId}:${at}`;
+  if ((await store.read(key)) !== undefined) return addToArchive(store, levelId, run, at + 1);
+  await store.write(key, run);
+  return key;
 }
 
 /** An archived run and its storage key. */
@@ -86,12 +94,16 @@ export interface ArchivedRun {
   readonly run: RunRecord;
 }
 
-/** Returns the archived runs of all levels, newest first. */
-export async function readArchivedRuns(store: KeyValueStore): Promise<readonly ArchivedRun[]> {
+/** Returns the archived runs of one level or of all levels, newest first. */
+export async function readArchivedRuns(
+  store: KeyValueStore,
+  onlyLevelId?: string,
+): Promise<readonly ArchivedRun[]> {
   const found: ArchivedRun[] = [];
   for (const key of await store.keys()) {
     if (!key.startsWith(ARCHIVE_PREFIX)) continue;
     const [levelId = '', at] = key.slice(ARCHIVE_PREFIX.length).split(':');
+    if (onlyLevelId !== undefined && levelId !== onlyLevelId) continue;
     const run = parseRun(await store.read(key), levelId);
     if (run !== null) found.push({ key, at: Number(at), run });
   }
@@ -133,7 +145,10 @@ export function parseRun(value: unknown, levelId: string): RunRecord | null {
   const record = isRecord(value) ? value : {};
   const outcome = record['outcome'];
   const updatedAt = record['updatedAt'];
+  const { isGraded: _, pinnedOutput, ...others } = record;
   return {
+    // A field that this function does not know is still the user's data.
+    ...others,
     version: 1,
     levelId,
     // Pass a malformed record through as the save, so that opening it reports the error.
@@ -141,7 +156,7 @@ export function parseRun(value: unknown, levelId: string): RunRecord | null {
     outcome: outcome === 'won' || outcome === 'lost' ? outcome : 'running',
     hints: parseHintCounts(record['hints']),
     joined: parseGroupedCommandSeqs(record['joined']),
-    ...parsePinnedOutput(record['pinnedOutput']),
+    ...parsePinnedOutput(pinnedOutput),
     updatedAt: typeof updatedAt === 'number' ? updatedAt : 0,
   };
 }

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
 import { getLevelActivity, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
+import { DiskCopyWarning } from '../../game/saves/disk-copy-warning.tsx';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { EngineErrorNotice } from '../../shell/engine-error-notice.tsx';
@@ -145,6 +146,7 @@ function Banners({ game, banner, children }: PropsWithChildren<Pick<GameLayoutPr
       {children}
       <StorageWarning />
       <NewBuildNotice />
+      <DiskCopyWarning />
       <NewerRulesNotice session={game.session} />
       <BackToEditorLink game={game} />
     </section>

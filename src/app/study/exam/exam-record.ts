@@ -3,64 +3,18 @@ import {
   advanceTimerAndApplyAction,
   type ElapsedExamTime,
   type ExamAction,
-  type ExamAttempt,
-  type ExamResult,
-  examAttemptSchema,
   getRemainingAttempts,
 } from '#exam';
-import { isRecord } from '#kernel';
+import { type ExamRecord, parseExamRecord, type RunningExam } from '../../platform/progress/stored-exam.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { lmsLaunch } from './lms-launch.ts';
 
-/** An exam attempt in progress. */
-export interface RunningExam extends ElapsedExamTime {
-  readonly sitting: ExamAttempt;
-  /** The digest of the question bank that the exam was drawn from. */
-  readonly bank?: string;
-}
-
-/** The summary of a graded attempt. The details are in its evidence. */
-export interface PastAttemptSummary extends Pick<ExamResult, 'points' | 'isPassed'> {
-  readonly number: string;
-  readonly finishedAt: number;
-}
-
-/** The attempt history that the browser stores for one exam. */
-export interface ExamRecord {
-  readonly version: 1;
-  /** The wall-clock start time of each attempt. */
-  readonly begun: readonly number[];
-  readonly running: RunningExam | null;
-  readonly past: readonly PastAttemptSummary[];
-}
+export { type ExamRecord, parseExamRecord };
 
 /** Opens an exam's record as a store that is synchronized across tabs. */
 export const openExamRecord = (store: KeyValueStore, examId: string): Promise<CrossTabStore<ExamRecord>> =>
   openCrossTabStore(store, `exam:${examId}`, parseExamRecord);
-
-/** Parses a stored record from any release or source, discarding invalid data. */
-export function parseExamRecord(value: unknown): ExamRecord {
-  const record = isRecord(value) ? value : {};
-  const listed = (key: string): readonly unknown[] => (Array.isArray(record[key]) ? record[key] : []);
-  return {
-    version: 1,
-    begun: listed('begun').filter((at): at is number => typeof at === 'number'),
-    running: parseRunning(record['running']),
-    past: listed('past').filter(
-      (one): one is PastAttemptSummary =>
-        isRecord(one) && typeof one['number'] === 'string' && typeof one['points'] === 'number',
-    ),
-  };
-}
-
-function parseRunning(value: unknown): RunningExam | null {
-  if (!isRecord(value)) return null;
-  const { usedMs, seenAt, bank } = value;
-  const sitting = examAttemptSchema.safeParse(value['sitting']);
-  if (!sitting.success || typeof usedMs !== 'number' || typeof seenAt !== 'number') return null;
-  return { sitting: sitting.data, usedMs, seenAt, ...(typeof bank === 'string' ? { bank } : {}) };
-}
 
 /**
  * Updates the elapsed time and applies the action, if any. At the time limit, the exam ends and the action is

@@ -9,11 +9,11 @@ import {
   type QuestionBank,
 } from '#exam';
 import { parseReviewSchedule, recordReview } from '../../platform/progress/review-schedule.ts';
+import type { ExamRecord, RunningExam } from '../../platform/progress/stored-exam.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import type { ExamPageContext } from './exam-page-context.ts';
-import type { ExamRecord, RunningExam } from './exam-record.ts';
 import { loadBankForRunningExam } from './question-bank.ts';
 
 const keyOf = (number: string): string => `evidence:${number}`;

@@ -1,7 +1,7 @@
 import { stock } from 'virtual:items';
 import { canRegradeWithBank, type ExamEvidence, type QuestionBank } from '#exam';
 import { hashOf } from '#kernel';
-import type { RunningExam } from './exam-record.ts';
+import type { RunningExam } from '../../platform/progress/stored-exam.ts';
 
 /** The digest of the bank in release 8a3d0fce, which did not record one with its exams. */
 const UNRECORDED_BANK = '4259e226f4be3a14';

@@ -1,13 +1,14 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Exam, type ExamAction, getTimeLimitMs } from '#exam';
+import type { ExamRecord, RunningExam } from '../../platform/progress/stored-exam.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
-import { advanceExamRecord, type ExamRecord, type RunningExam } from './exam-record.ts';
+import { advanceExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { ExamAttemptView } from './exam-tasks.tsx';
 import { startExamTimer } from './exam-timer.ts';
