@@ -7,6 +7,7 @@ import type { Modules } from './scripts/content/modules.ts';
 import { archivePlugin } from './scripts/vite/archive-plugin.ts';
 import { buildPartsPlugin } from './scripts/vite/build-parts-plugin.ts';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
+import { nameKeyChunk } from './scripts/vite/key-chunks.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
 import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserAlias } from './scripts/vite/phaser-alias.ts';
@@ -96,6 +97,7 @@ export function createGameConfig(content?: Promise<Modules>): UserConfig {
           // Without groups, each module that two screens share becomes a separate request.
           codeSplitting: {
             groups: [
+              { name: nameKeyChunk, test: /virtual:|\.json$/ },
               { name: nameTranslationChunk, test: /\.json$/ },
               // `main.tsx` stays separate, because a SCORM package must run `join-lms` before it.
               withDependencies('shell', 'src/app/start-app.tsx'),

@@ -15,7 +15,10 @@ const readObjectivesByLevel = () =>
 export function compileQuestionModules(): Modules {
   const { bank, retired, simulations } = readCompiledQuestions();
   return {
-    'virtual:items': exportJson('stock', bank) + exportJson('objectivesByLevel', readObjectivesByLevel()),
+    'virtual:question-bank': exportJson('stock', bank),
+    // A page that needs only the objectives must not load the answer keys, which a class server can withhold.
+    'virtual:items': `export { stock } from 'virtual:question-bank';
+      ${exportJson('objectivesByLevel', readObjectivesByLevel())}`,
     'virtual:retired-items': exportJson('retired', retired),
     'virtual:parallel-forms': exportJson('forms', readParallelForms()),
     'virtual:rooms': exportJson('rooms', simulations),

@@ -22,7 +22,8 @@ export function contentPlugin(compiling?: Promise<Modules>): Plugin {
       filter: { id: MODULE_ID },
       async handler(id) {
         modules ??= compileContent();
-        return (await modules)[id.slice(1)];
+        const code = (await modules)[id.slice(1)];
+        return code === undefined ? null : { code, moduleSideEffects: false };
       },
     },
     configureServer({ watcher, moduleGraph, ws }) {

@@ -35,6 +35,14 @@ export function runServiceWorker(build: string, files: readonly string[]): void 
   const isWithheld = ({ status }: Response, name: string) =>
     status === 404 && /\.(?:webp|svg|wav|woff2)$/.test(name);
   const findCached = (url: string) => caches.match(url, { ignoreVary: true });
+  // A class server forbids storing the files that have answer keys, and withholds them during an exam.
+  const isSecret = ({ headers }: Response) => headers.get('Cache-Control') === 'no-store';
+
+  /** Whether this build's cached page came from a class server, which marks it. */
+  async function isOnClassServer(): Promise<boolean> {
+    const page = await (await caches.open(prefix + build)).match(scope, { ignoreVary: true });
+    return page !== undefined && (await page.text()).includes('<html data-class');
+  }
 
   async function cacheFiles(): Promise<void> {
     // Only a browser that has run an earlier build can hold saves that need an archived release.
@@ -42,21 +50,31 @@ export function runServiceWorker(build: string, files: readonly string[]): void 
       (name) => name.startsWith(prefix) && name !== prefix + build,
     );
     const cache = await caches.open(prefix + build);
+    let hasSecrets = false;
     // Download sequentially to leave bandwidth for the running game.
     for (const file of files.filter((name) => isUpgrade || !isArchive(name))) {
       const url = scope + file;
+      // Only the server can tell whether an archived file has answer keys.
+      const canReuse = isImmutable(url) && !(hasSecrets && isArchive(file));
       const response =
-        (isImmutable(url) ? await findCached(url) : undefined) ?? (await fetch(url, { cache: 'no-cache' }));
-      if (response.ok) await cache.put(url, response);
+        (canReuse ? await findCached(url) : undefined) ?? (await fetch(url, { cache: 'no-cache' }));
+      if (hasSecrets && isSecret(response)) await response.body?.cancel();
+      else if (response.ok) await cache.put(url, response);
       else if (!isWithheld(response, file)) throw new Error(`${response.status}: ${url}`);
+      // The page is the first file.
+      if (url === scope) hasSecrets = await isOnClassServer();
     }
     await worker.skipWaiting();
   }
 
-  /** Deletes old caches, except that of the previous build, which open pages may still need. */
+  /**
+   * Deletes old caches, except that of the previous build, which open pages may still need. On a class server, that
+   * one is deleted too, because it can hold answer keys.
+   */
   async function dropOldBuilds(): Promise<void> {
     const builds = (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== prefix + build);
-    await Promise.all(builds.slice(0, -1).map((name) => caches.delete(name)));
+    const outdated = (await isOnClassServer()) ? builds : builds.slice(0, -1);
+    await Promise.all(outdated.map((name) => caches.delete(name)));
     await worker.clients.claim();
   }
 

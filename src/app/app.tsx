@@ -2,7 +2,7 @@
 import '#ui/shell.css';
 import './shell/styles/tokens.css';
 import './shell/styles/base.css';
-import { type MouseEvent, Suspense, useEffect, useMemo, useRef } from 'react';
+import { type MouseEvent, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView, ReportProblemContext } from '#ui';
 import { challengeViews } from './challenge/lazy-views.ts';
@@ -14,7 +14,7 @@ import { findModule } from './platform/progress/course-order.ts';
 import { findTrack } from './platform/progress/tracks.ts';
 import { hasPackageScreen } from './platform/routes/lms-package.ts';
 import { isLockedDuringExams } from './platform/routes/locked-routes.ts';
-import { readLmsPackage } from './platform/routes/page-host.ts';
+import { isFromClassServer, readLmsPackage } from './platform/routes/page-host.ts';
 import { hrefOf, isSameScreen, type Route } from './platform/routes/route.ts';
 import { useRoute } from './platform/routes/use-route.ts';
 import { useServices } from './platform/services.ts';
@@ -88,6 +88,7 @@ const CertificateScreen = lazyWithTexts(
 const ExamLockPage = lazyWithTexts(
   async () => (await import('./classroom/hosted-exam/exam-lock-page.tsx')).ExamLockPage,
 );
+const KeyGate = lazyWithTexts(async () => (await import('./study/questions/key-gate.tsx')).KeyGate);
 const PackageScreen = lazyWithTexts(async () => (await import('./lms/package-screen.tsx')).PackageScreen);
 const EditorScreen = lazyWithTexts(async () => (await import('./editor/editor-screen.tsx')).EditorScreen);
 
@@ -155,6 +156,10 @@ function useValidRoute(): Route {
   );
 }
 
+/** Only a class server withholds the question bank, so other hosts load these screens without waiting. */
+const withKeyGate = (screen: ReactNode): ReactNode =>
+  isFromClassServer() ? <KeyGate set="bank">{screen}</KeyGate> : screen;
+
 function Screen({ route }: { readonly route: Route }) {
   const lmsPackage = readLmsPackage();
   if (lmsPackage !== null && hasPackageScreen(lmsPackage, route)) return <PackageScreen route={route} />;
@@ -168,9 +173,9 @@ function Screen({ route }: { readonly route: Route }) {
     case 'settings':
       return <SettingsScreen />;
     case 'practice':
-      return <PracticeScreen path={route.path ?? []} />;
+      return withKeyGate(<PracticeScreen path={route.path ?? []} />);
     case 'exams':
-      return <ExamsScreen />;
+      return withKeyGate(<ExamsScreen />);
     case 'skills':
       return <SkillsScreen />;
     case 'handbook':

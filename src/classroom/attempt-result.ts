@@ -54,7 +54,7 @@ export const attemptResultSchema = readonlyObject({
   ending: z.exactOptional(z.enum(['restarted', 'unfinished'])),
   /** The points that an unfinished run went on to earn. Absent until that run ends. */
   laterPoints: z.exactOptional(z.number()),
-  /** Present if the trainee revealed the answer, after a warning. */
+  /** Present if a hint or an earlier debrief had revealed the answer. */
   hasSeenAnswer: z.exactOptional(z.literal(true)),
   /** Present in a gradebook if the grading policy excludes the attempt. */
   ungraded: z.exactOptional(z.enum(ungradedReasons)),

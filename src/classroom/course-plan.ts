@@ -75,7 +75,11 @@ const labFields = {
 const quizFields = {
   review: z
     .optional(z.enum(quizReviewTimes))
-    .check(z.describe('When the answers appear. By default, a graded quiz shows them after it closes.')),
+    .check(
+      z.describe(
+        'When the answers appear. By default, a graded quiz or posttest shows them after it closes.',
+      ),
+    ),
 };
 
 export const lessonStepSchema = z.strictObject({

@@ -34,9 +34,9 @@ export interface SavedDeskState extends Round {
   readonly restarts: number;
   /** The time on a shared clock at which the run began. Absent for a run that began with the class. */
   readonly startedAt?: number | undefined;
-  /** Whether the trainee has opened the hint that gives the answer to the current run. */
+  /** Whether a hint or an earlier debrief has given the answer to the current run. */
   readonly hasSeenAnswer?: boolean | undefined;
-  /** The answers that the trainee has opened in any attempt. See `listAnswerKeys`. */
+  /** The answers that a hint or a debrief has given in any attempt. See `listAnswerKeys`. */
   readonly seenAnswers?: readonly string[] | undefined;
   /** Earlier attempts that the server has not fully acknowledged, oldest first. */
   readonly unsent?: readonly AttemptLog[];
@@ -103,7 +103,9 @@ export class Desk {
   ) {
     this.session = session;
     const { orders, have, restarts, ended, round, seedRound, seenAnswers, startedAt } = saved;
-    const hasSeenAnswer = isAnswerKnown(session.level, seenAnswers) || saved.hasSeenAnswer;
+    // A run that has ended finds its own cause among the answers, because its debrief explains it.
+    const isRunning = session.frame().world.goal.outcome === 'running';
+    const hasSeenAnswer = (isRunning && isAnswerKnown(session.level, seenAnswers)) || saved.hasSeenAnswer;
     const unsent =
       saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES_VERSION }]);
     this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer, seenAnswers, startedAt };
@@ -179,8 +181,14 @@ export class Desk {
 
   /** Records that the trainee has opened the hint that gives the answer. It applies to every run with this cause. */
   markAnswerSeen(): void {
+    this.markCauseExplained();
+    this.saved = { ...this.saved, hasSeenAnswer: true };
+  }
+
+  /** Records that the debrief has explained this run's cause. It applies only to later runs with this cause. */
+  markCauseExplained(): void {
     const seenAnswers = mergeAnswerKeys(this.saved.seenAnswers, listAnswerKeys(this.session.level));
-    this.saved = { ...this.saved, hasSeenAnswer: true, seenAnswers };
+    this.saved = { ...this.saved, seenAnswers };
   }
 
   /** Drops the queued earlier attempts that the server has now stored in full. */

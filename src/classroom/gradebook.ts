@@ -75,6 +75,8 @@ export const gradebookCellSchema = readonlyObject({
   sittings: z.exactOptional(readonlyArray(unchecked<ExamSitting>())),
   /** The number of extra attempts at a quiz or exam that the trainee has not started. Absent if there are none. */
   sittingsLeft: z.exactOptional(z.number()),
+  /** Present while a late submission awaits the instructor's decision. `isPending` withholds the grade until then. */
+  lateWork: z.exactOptional(readonlyObject({ seat: z.string(), isPending: z.boolean() })),
   /** The calculated grade from 0 to 100, or null if there is none yet. */
   percent: z.nullable(z.number()),
 });

@@ -106,6 +106,12 @@ export const hasPassed = (cell: GradebookCell): boolean =>
     ? cell.exam.isPassed
     : (getCountedAttempt(cell)?.score?.medal ?? 'none') !== 'none';
 
+/** Whether a result is reported as passed or not. That of a pretest, a posttest or an ungraded lab is not. */
+export const hasPassMark = (
+  { kind, assessment }: Pick<CourseActivity, 'kind' | 'assessment'>,
+  grade: Grade | undefined,
+): boolean => assessment === undefined && (kind !== 'lab' || grade?.status !== 'ungraded');
+
 /** Returns an activity as one trainee sees it at the wall-clock time `now`. */
 export function adjustActivity(
   activity: CourseActivity,

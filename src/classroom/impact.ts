@@ -70,6 +70,8 @@ export const traineeImpactSchema = readonlyObject({
   /** The grades that change. */
   grades: readonlyArray(readonlyObject({ ...valueChangeSchema.shape, activity: z.string() })),
   interruptions: readonlyArray(interruptedWorkSchema),
+  /** The late submissions that await a decision in the activities to be closed. Absent if there are none. */
+  lateWork: z.exactOptional(readonlyArray(readonlyObject({ activity: z.string(), seat: z.string() }))),
 });
 export type TraineeImpact = z.infer<typeof traineeImpactSchema>;
 

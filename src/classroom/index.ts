@@ -122,6 +122,7 @@ export {
   getCountedAttempt,
   getGradingOutlook,
   hasPassed,
+  hasPassMark,
   hasStartedInTime,
   isAssigned,
   isFinishedAttempt,

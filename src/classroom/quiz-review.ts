@@ -1,6 +1,11 @@
+import type { Assessment } from '#exam';
 import { type GradingPolicy, getWeight, type QuizReviewTime } from './class-record.ts';
 
-/** Returns when a quiz shows its review. By default, only a graded quiz under version 2 withholds it. */
-export function getQuizReviewTime(policy: GradingPolicy = {}): QuizReviewTime {
-  return policy.review ?? (policy.version === 2 && getWeight(policy) > 0 ? 'afterClose' : 'immediate');
+/** Returns when a quiz shows its review. By default, it waits if the result counts for a grade or the learning gain. */
+export function getQuizReviewTime(quiz: {
+  readonly grading?: GradingPolicy | undefined;
+  readonly assessment?: Assessment | undefined;
+}): QuizReviewTime {
+  const hasResult = getWeight(quiz.grading) > 0 || quiz.assessment !== undefined;
+  return quiz.grading?.review ?? (hasResult ? 'afterClose' : 'immediate');
 }

@@ -1,3 +1,4 @@
+import { roundPercent } from '#exam';
 import { type AdjustmentRecord, getCutoff } from './adjustment.ts';
 import { type GradingPolicy, getWeight } from './class-record.ts';
 import type { CourseActivity, Grade, GradebookCell, GradeStatus } from './gradebook.ts';
@@ -22,7 +23,7 @@ const isOver = ({ grading }: CourseActivity, now: number): boolean =>
 /** Whether work awaits verification or the instructor's decision, or an exam that has closed is being collected. */
 function isAwaitingResult(activity: CourseActivity, cell: GradebookCell | null, now: number): boolean {
   if (cell === null) return false;
-  if (cell.isVerifying) return true;
+  if (cell.isVerifying || cell.lateWork?.isPending) return true;
   if (activity.grading.version !== 2) return false;
   const isRunning = (cell.sittings ?? [cell]).some(({ exam }) => exam === 'running');
   return cell.exam === 'unverified' || (isRunning && isOver(activity, now));
@@ -102,5 +103,5 @@ export function computeTotal(
   grades: readonly Grade[],
 ): number | null {
   const { points, weight } = sumGrades(activities, grades);
-  return weight === 0 || isTotalPending(grades) ? null : Math.round((points / weight) * 10) / 10;
+  return weight === 0 || isTotalPending(grades) ? null : roundPercent(points / weight);
 }

@@ -3,6 +3,7 @@ import type { ExamAttempt, ExamTask } from './exam-attempt.ts';
 import type { Exam } from './exam-schema.ts';
 import { getLevelWorth } from './performance-task.ts';
 import type { QuestionBank } from './question-bank.ts';
+import { roundPercent } from './round-percent.ts';
 
 /** An exam objective needs at least this many tasks to get its own score. */
 const MIN_TASKS_PER_OBJECTIVE = 3;
@@ -54,7 +55,7 @@ export function gradeRun(report: GradableRunReport | null): number {
  * @param withdrawn the IDs of tasks to exclude from grading
  */
 export function gradeExam(
-  exam: Pick<Exam, 'pass' | 'roomWorth' | 'performanceTaskWorth' | 'tasks'>,
+  exam: Pick<Exam, 'pass' | 'roomWorth' | 'performanceTaskWorth' | 'tasks' | 'assessment'>,
   { tasks }: Pick<ExamAttempt, 'tasks'>,
   { items }: Pick<QuestionBank, 'items'>,
   reports: ReadonlyMap<string, GradableRunReport>,
@@ -78,9 +79,12 @@ export function gradeExam(
   // Allow for floating-point error in values such as 0.65.
   const isPassed = share >= exam.pass - 1e-9;
   const above = ((MAX_SCORE - PASS_SCORE) * (share - exam.pass)) / (1 - exam.pass);
-  const points = isPassed
+  // A scaled score is rounded down, so that a failed attempt never shows the passing score.
+  const scaled = isPassed
     ? PASS_SCORE + Math.floor(above + 1e-6)
     : Math.floor((PASS_SCORE * share) / exam.pass);
+  // A pretest or posttest has no passing score. Its points are tenths of a percent.
+  const points = exam.assessment === undefined ? scaled : Math.round(10 * roundPercent(100 * share));
   const objectives = exam.tasks.map(({ objective }) => {
     const own = graded.filter(({ task }) => task.objective === objective);
     return {

@@ -48,6 +48,13 @@ export {
   type ObjectiveResult,
   PASS_SCORE,
 } from './grading.ts';
+export {
+  getKeyFilePrefix,
+  type KeyHold,
+  type KeySet,
+  keyHoldsSchema,
+  keySets,
+} from './hosted/answer-keys.ts';
 export { getCandidateStatus, isWorking, sortCandidatesByUrgency } from './hosted/candidate-state.ts';
 export {
   applyExamActions,
@@ -161,4 +168,5 @@ export {
   type Syllabus,
   syllabusSchema,
 } from './question-schema.ts';
+export { roundPercent } from './round-percent.ts';
 export { findSupplement, selectCoreContent } from './supplements.ts';

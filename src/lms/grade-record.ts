@@ -1,4 +1,4 @@
-import type { GradingVersion } from '#exam';
+import { type GradingVersion, roundPercent } from '#exam';
 import type { LmsPackageConfig } from './lms-package.ts';
 import type { ScormResult } from './scorm-api.ts';
 
@@ -18,7 +18,7 @@ export interface LabGrade extends LabResult {
   readonly current?: LabResult;
   /** The seed of every graded run. Present only if the plan fixes it. */
   readonly seed?: number;
-  /** The answers that the trainee has opened in any run. See `listAnswerKeys`. */
+  /** The answers that a hint or a debrief has given in any run. See `listAnswerKeys`. */
   readonly seenAnswers?: readonly string[];
   /** The seeds for which the trainee has seen the answer hint. Only earlier releases add to it. */
   readonly forfeited?: readonly number[];
@@ -102,7 +102,7 @@ export function computePackageResult(lmsPackage: LmsPackageConfig, record: Grade
   // A failed run does not fail a package that has several levels.
   const isFailed = lmsPackage.levels.length === 1 && labs[0]?.status === 'failed';
   return {
-    grade: record.policy === 1 ? Math.floor(average) : Math.round(average * 10) / 10,
+    grade: record.policy === 1 ? Math.floor(average) : roundPercent(average),
     status: isPassed ? 'passed' : isFailed ? 'failed' : 'incomplete',
   };
 }

@@ -1,4 +1,4 @@
 export { findArchivedQuestionBank, findPlayedLevel, loadArchivedQuestionBanks } from './archives.ts';
-export { listArchiveFiles } from './list-archive-files.ts';
+export { listArchivedKeyFiles, listArchiveFiles } from './list-archive-files.ts';
 export { openAnySave, resumeAnySave } from './open-any-save.ts';
 export { replayEarlierRuleSegments, replayRun } from './replay-run.ts';

@@ -1,4 +1,5 @@
 import { simVersion } from '#domain';
+import { isPerformanceTask } from '#exam';
 import { archiveFileNames } from './archive-format.ts';
 import { loadReleaseIndex } from './load-archive.ts';
 import { releases } from './releases.ts';
@@ -22,4 +23,16 @@ export async function listArchiveFiles({ levelIds, hasExams }: ArchiveSelection)
     if (release.simVersion < simVersion) names.add(archiveFileNames.engine(release.commit));
   }
   return [...names];
+}
+
+/** Lists the files of the `archive` folder that have the questions and performance tasks, with their keys. */
+export async function listArchivedKeyFiles(): Promise<readonly string[]> {
+  const indexes = await Promise.all(releases.map(loadReleaseIndex));
+  return indexes
+    .flatMap(({ levels, questionIndex, questionPacks }) => [
+      questionIndex,
+      ...questionPacks,
+      ...Object.entries(levels).flatMap(([id, digest]) => (isPerformanceTask(id) ? digest : [])),
+    ])
+    .map(archiveFileNames.data);
 }

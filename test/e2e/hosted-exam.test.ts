@@ -111,6 +111,7 @@ const createExamSession = (api: InstructorClient, now: number) =>
     password: '',
     draw: 'same',
     keptDays: 365,
+    holdReview: false,
     from: now,
     until: now + WINDOW_MS,
   });

@@ -1,3 +1,4 @@
+import { z } from 'zod/mini';
 import { classRecordSchema } from '#classroom';
 import {
   answerKeyValidationSchema,
@@ -7,7 +8,7 @@ import {
   issuedCertificateSchema,
   questionAnalysisSchema,
 } from '#exam';
-import { readonlyArray, readonlyObject } from '#schema';
+import { readonlyArray, readonlyObject, titlesSchema } from '#schema';
 import {
   announcementRequestSchema,
   appealReplySchema,
@@ -25,6 +26,11 @@ import { examResultSchema } from '../shared-schemas.ts';
 export const examRoutes = {
   listHostable: route('GET', '/class/trainer/exams', {
     response: readonlyObject({ exams: readonlyArray(hostableExamSchema) }),
+  }),
+  listQuizQuestions: route('GET', '/class/trainer/catalog/questions', {
+    response: readonlyObject({
+      questions: readonlyArray(readonlyObject({ id: z.string(), titles: titlesSchema, page: z.string() })),
+    }),
   }),
   create: route('POST', '/class/trainer/exams', { body: newExamSessionSchema, response: classRecordSchema }),
   getOverview: route('GET', '/class/trainer/exams/:id', { response: examSessionOverviewSchema }),
@@ -44,6 +50,7 @@ export const examRoutes = {
   getResult: route('GET', '/class/trainer/candidates/:id/result', { response: examResultSchema }),
   setExtraTime: route('POST', '/class/trainer/candidates/:id/extra', { body: extraTimeSchema }),
   acceptLateWork: route('POST', '/class/trainer/candidates/:id/late'),
+  declineLateWork: route('POST', '/class/trainer/candidates/:id/late/decline'),
   answerAppeal: route('POST', '/class/trainer/candidates/:id/answer', { body: appealReplySchema }),
   decideLab: route('POST', '/class/trainer/candidates/:id/lab', { body: labDecisionSchema }),
 };

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { instructorSignInSchema, joinRequestSchema } from '#classroom';
-import type { CertificateLookupResult } from '#exam';
+import { type CertificateLookupResult, keyHoldsSchema } from '#exam';
 import { readonlyObject, unchecked } from '#schema';
 import { route } from '../route.ts';
 
@@ -9,6 +9,7 @@ export const publicRoutes = {
   getAbout: route('GET', '/class/about', { response: readonlyObject({ classServer: z.number() }) }),
   getHealth: route('GET', '/class/health', { response: readonlyObject({ status: z.string() }) }),
   getSigningKey: route('GET', '/class/key', { response: readonlyObject({ key: z.string() }) }),
+  getKeyHolds: route('GET', '/class/withheld', { response: keyHoldsSchema }),
   getCertificate: route('GET', '/class/certificates/:code', {
     response: unchecked<CertificateLookupResult>(),
   }),

@@ -26,7 +26,7 @@ export const formatPoints = (points: number): string =>
 
 /** Lists a package's steps with the points that count toward its score. */
 export function GradeTable({ attempt: { config, grades } }: { readonly attempt: PackageAttempt }) {
-  const { t } = useTranslation('lms');
+  const { t } = useTranslation(['lms', 'grading']);
   const record = useStore(grades);
   const steps = selectSteps(config.outline?.steps).filter(
     ({ kind }) => config.outline !== undefined || kind === 'lab',
@@ -35,7 +35,8 @@ export function GradeTable({ attempt: { config, grades } }: { readonly attempt: 
   return (
     <div className="lms-grades">
       <p>
-        {t('grades.total')} {record.policy === 2 && t('grades.case')} {t('grades.practice')}
+        {t('grades.total')} {record.policy === 2 && `${t('grades.case')} ${t('grading:package.explained')}`}{' '}
+        {t('grades.practice')}
       </p>
       <table>
         <thead>

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { getOutcome, type Session } from '#session';
+import { getLevelActivity, getOutcome, type Session } from '#session';
 import { archiveLevelRun, loadLatestRun } from '../game/level-runs.ts';
 import { drawLevelSeed } from '../game/level-seed.ts';
 import { closeGame } from '../game/run-actor.ts';
@@ -41,17 +41,19 @@ export function PackageDebriefScreen({ attempt, levelId }: Props) {
 }
 
 function NextRunActions({ attempt, levelId, session }: Props & { readonly session: Session }) {
-  const { t } = useTranslation(['lms', 'debrief']);
+  const { t } = useTranslation(['lms', 'debrief', 'grading']);
   const services = useServices();
   const outcome = getOutcome(session);
   const isGraded = canStartGradedRun(attempt, levelId);
   const isSameSeedGraded = isGraded && attempt.grades.get().policy === 1;
+  const canForfeit = isGraded && !isSameSeedGraded && getLevelActivity(session.level).hasDiagnosis;
   const start = async (seed: number | null) => {
     await archiveLevelRun(services, levelId);
     navigate({ screen: 'play', levelId, seed });
   };
   return (
     <>
+      {canForfeit && <p className="app-text">{t('grading:package.explained')}</p>}
       <ActionButton onPress={() => void start(session.seed)}>
         {t(isSameSeedGraded ? 'debrief:actions.sameSeed' : 'lms:run.practiceSeed')}
       </ActionButton>

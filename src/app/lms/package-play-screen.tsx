@@ -10,7 +10,7 @@ import { createPackageLabRequest, type PlayRoute } from './package-lab-request.t
 
 /** Shows the rack room of a lab in a SCORM package. */
 export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; readonly route: PlayRoute }) {
-  const { t } = useTranslation('lms');
+  const { t } = useTranslation(['lms', 'grading']);
   const { attempt, route } = props;
   const { levelId } = route;
   // The lab's run keeps its seed, so a change to the address does not open it again.
@@ -25,6 +25,11 @@ export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; rea
         <GameLayout
           game={game}
           onRestart={restart}
+          aside={
+            game.grading?.hasSeenAnswer ? (
+              <p className="app-notice">{t('grading:lab.forfeited')}</p>
+            ) : undefined
+          }
           restartWarning={isGraded ? `${t('restart.graded')} ${next}` : undefined}
         />
       )}

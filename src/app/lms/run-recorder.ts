@@ -3,6 +3,7 @@ import {
   combineResults,
   getLabGrade,
   getLabResult,
+  getRemainingRuns,
   type LabGrade,
   type LabResult,
   mergeLabGrades,
@@ -62,12 +63,19 @@ export function createRunRecorder(
     grades.change((before) => mergeLabGrades(before, { [level.id]: grade }));
   const hasSeenAnswer = () =>
     isAnswerKnown(level, readGrade().seenAnswers) || readGrade().forfeited?.includes(seed) === true;
-  const recordHints = async (hints: RunRecord['hints']) => {
-    const canBeGraded = credit !== 'practice' || readGrade().seed === seed;
+  const recordAnswer = async () => {
     const seenAnswers = listAnswerKeys(level);
     const isNew = seenAnswers.some((key) => !readGrade().seenAnswers?.includes(key));
-    if (policy === 2 && canBeGraded && isNew && hasSeenAnswerHint(level, hints))
-      await record({ ...readGrade(), seenAnswers });
+    if (policy === 2 && isNew) await record({ ...readGrade(), seenAnswers });
+  };
+  const recordHints = async (hints: RunRecord['hints']) => {
+    const canBeGraded = credit !== 'practice' || readGrade().seed === seed;
+    if (canBeGraded && hasSeenAnswerHint(level, hints)) await recordAnswer();
+  };
+  // Even the debrief of a practice run explains the cause, which a graded run can then have.
+  const recordDebrief = async ({ outcome }: RunRecord) => {
+    const canMatter = getRemainingRuns(config, grades.get(), level.id) > 0 || readGrade().current;
+    if (outcome !== 'running' && canMatter && getLevelActivity(level).hasDiagnosis) await recordAnswer();
   };
   let gradedStage = '';
   const recordPoints = async () => {
@@ -98,12 +106,16 @@ export function createRunRecorder(
     recordHints,
     async save(run) {
       await recordHints(run.hints);
-      if (credit === 'practice') return writeCurrentRun(storage, run);
+      if (credit === 'practice') {
+        await recordDebrief(run);
+        return writeCurrentRun(storage, run);
+      }
       // Testing a design takes seconds, during which the page may be closed.
       if (run.outcome === 'running' && getLevelActivity(level).isSlowToVerify)
         await writeGradedRun(storage, run);
       // The points come first, because a finished run is never graded again.
       await recordPoints();
+      await recordDebrief(run);
       await writeGradedRun(storage, run);
     },
   };

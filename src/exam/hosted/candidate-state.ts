@@ -18,12 +18,12 @@ const OFFLINE_AFTER_MS = 15_000;
 
 /** Returns the state that the instructor dashboard shows. `clock` is the server's wall-clock time in ms. */
 export function getCandidateStatus(
-  { unverified, isAskedFor, now, heard }: CandidateRow,
+  { unverified, isAskedFor, now, heard, isLateWorkDeclined }: CandidateRow,
   clock: number,
 ): CandidateStatus {
   if (unverified.length > 0) return 'unverified';
   if (isAskedFor) return 'asked';
-  if (now.late > 0) return 'late';
+  if (now.late > 0 && !isLateWorkDeclined) return 'late';
   if (now.isOver) return now.begunAt === null ? 'absent' : 'ended';
   if (now.begunAt === null) return 'new';
   return heard !== null && clock - heard > OFFLINE_AFTER_MS ? 'offline' : 'working';

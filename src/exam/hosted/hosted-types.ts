@@ -17,7 +17,7 @@ export interface ExamSessionSettings extends ExamAvailabilityWindow {
   readonly draw: 'same' | 'own';
   /** How many days results and certificates are retained after the session closes. */
   readonly keptDays: number;
-  /** Whether to withhold the review and evidence until the session closes or the instructor releases them. */
+  /** Unless it is false, the review and evidence are withheld until the session closes or they are released. */
   readonly holdReview?: boolean;
 }
 
@@ -183,6 +183,8 @@ export const candidateRowSchema = readonlyObject({
   /** Whether another browser has requested this seat. */
   isAskedFor: z.boolean(),
   now: candidateExamStatusSchema,
+  /** Present if the instructor has decided that the late submissions do not count. */
+  isLateWorkDeclined: z.exactOptional(z.literal(true)),
   /** When the candidate's browser last synced, or null if it never has. */
   heard: z.nullable(z.number()),
   done: z.number(),
@@ -236,6 +238,9 @@ export const examSessionOverviewSchema = readonlyObject({
   course: z.exactOptional(readonlyObject({ courseId: z.string(), coursePin: z.string() })),
   isLocked: z.boolean(),
   isReviewHeld: z.boolean(),
+  isReviewReleased: z.boolean(),
+  /** The running papers that keep the review withheld because they share questions. Another owner's has no title. */
+  sharedWith: readonlyArray(z.nullable(z.string())),
   extensions: readonlyArray(openExtensionSchema),
   clock: z.number(),
   candidates: readonlyArray(candidateRowSchema),

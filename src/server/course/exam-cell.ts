@@ -22,7 +22,10 @@ export async function readExamCells(
     const own = hasRetake ? await listSittings(context.services.store.db, id, trainee) : [link];
     const sittings = await Promise.all(own.map(({ seat }) => readSitting(context, seat)));
     const begun = sittings.filter((sitting) => sitting !== null);
-    cells.set(trainee, toCell(begun, grading.rule, getSittingLimit(adjustmentOf(trainee))));
+    const plain = begun.map(({ seat, exam }) => ({ seat, exam }));
+    const cell = toCell(plain, grading.rule, getSittingLimit(adjustmentOf(trainee)));
+    const lateWork = begun.find((sitting) => sitting.lateWork)?.lateWork;
+    cells.set(trainee, cell && lateWork ? { ...cell, lateWork } : cell);
   }
   return cells;
 }
@@ -30,15 +33,19 @@ export async function readExamCells(
 async function readSitting(
   { services: { store, exams, grader }, withdrawnTask }: ExamCellContext,
   id: string,
-): Promise<ExamSitting | null> {
+): Promise<(ExamSitting & Pick<GradebookCell, 'lateWork'>) | null> {
   const hasBegun = (await exams.store.candidate(id))?.begunAt != null;
   const seat = hasBegun ? await store.seatBy('id', id) : null;
   if (seat === null) return null;
-  const { result, unverified } = await grader.gradingOf(seat);
+  const { result, unverified, lateWork } = await grader.gradingOf(seat);
   if (result === null) return { seat: id, exam: unverified.length > 0 ? 'unverified' : 'running' };
   const { finishedAt: endedAt, result: signed } = result.evidence;
   const score = withdrawnTask === undefined ? signed : await grader.scoreWithout(seat, result, withdrawnTask);
-  return { seat: id, exam: { points: score.points, isPassed: score.isPassed, endedAt } };
+  return {
+    seat: id,
+    exam: { points: score.points, isPassed: score.isPassed, endedAt },
+    ...(lateWork && { lateWork: { seat: id, isPending: lateWork === 'waiting' } }),
+  };
 }
 
 const pointsOf = ({ exam }: ExamSitting): number | null => (typeof exam === 'object' ? exam.points : null);

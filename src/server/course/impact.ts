@@ -65,16 +65,29 @@ export async function previewImpact(
       const kind = findInterruption(context, work, to);
       return kind === null ? [] : describeInterruption(context, work, kind);
     });
-    return { id: row.id, name: row.name, ...compareStandings(from, to), interruptions };
+    const lateWork = listLateWork(from, change);
+    return {
+      id: row.id,
+      name: row.name,
+      ...compareStandings(from, to),
+      interruptions,
+      ...(lateWork.length > 0 && { lateWork }),
+    };
   });
   return {
     activities: before.activities,
     trainees: trainees.filter(
-      ({ total, grades, interruptions }) =>
-        total.from !== total.to || grades.length + interruptions.length > 0,
+      ({ total, grades, interruptions, lateWork = [] }) =>
+        total.from !== total.to || grades.length + interruptions.length + lateWork.length > 0,
     ),
   };
 }
+
+const listLateWork = ({ activities, row }: Standing, change: ProposedChange) =>
+  activities.flatMap(({ id: activity }, index) => {
+    const seat = row.cells[index]?.lateWork?.seat;
+    return seat !== undefined && change.activities?.[activity]?.state === 'closed' ? { activity, seat } : [];
+  });
 
 async function buildChangedGradebook(services: ServerServices, record: AnyClass, change: ProposedChange) {
   const { store, courses } = services;

@@ -8,6 +8,7 @@ import {
   QUIZ_EXAM_ID,
   type QuestionBank,
 } from '#exam';
+import { mapValues } from '#kernel';
 import type { ExamSource } from '../exam/exam-content.ts';
 import { HttpError } from '../requests.ts';
 
@@ -31,14 +32,19 @@ function listTopics(source: ExamSource) {
   });
 }
 
+const getStems = ({ text }: ExamQuestion) => mapValues(text, ({ question }) => question);
+
+/** Lists the built-in questions that a quiz can ask, each with the handbook page that teaches it. */
+export const listBuiltInQuizQuestions = (source: ExamSource) =>
+  source
+    .getQuestionBank('')
+    .items.filter(({ study }) => study === undefined)
+    .map((item) => ({ id: item.id, titles: getStems(item), page: item.reference?.handbook ?? '' }));
+
 /** Describes the topics and the custom questions that an instructor can choose. */
 export function describeQuizContent(source: ExamSource): Pick<CourseCatalog, 'topics' | 'customQuestions'> {
   const topics = listTopics(source);
-  const describe = ({ id, objective, text }: ExamQuestion) => ({
-    id,
-    topic: objective,
-    titles: Object.fromEntries(Object.entries(text).map(([language, { question }]) => [language, question])),
-  });
+  const describe = (item: ExamQuestion) => ({ id: item.id, topic: item.objective, titles: getStems(item) });
   return {
     topics: topics.map(({ objective: { id, text }, builtIn }) => ({
       id,

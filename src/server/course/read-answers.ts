@@ -10,7 +10,7 @@ export async function readAnswers({ store, exams, grader }: ServerServices, clas
   );
   const answers = [];
   for (const seat of await store.seatsOf(classId))
-    for (const task of (await grader.gradingOf(seat)).result?.evidence.sitting.tasks ?? []) {
+    for (const task of await grader.listSettledTasks(seat)) {
       const question = questions.get(task.id);
       if (task.kind !== 'item' || question === undefined) continue;
       answers.push({

@@ -58,7 +58,7 @@ async function readFirstResults(
       const seat = seats.get(seatId);
       if (seat === undefined || begunAt === null) continue;
       if ((results.get(trainee)?.begunAt ?? Number.POSITIVE_INFINITY) <= begunAt) continue;
-      const tasks = (await grader.gradingOf(seat)).result?.evidence.sitting.tasks ?? [];
+      const tasks = await grader.listSettledTasks(seat);
       const answers = tasks.filter((task) => task.kind === 'item');
       const result = answers.some(({ answer }) => answer.length > 0) ? gradeForm(answers, items) : null;
       if (result !== null) results.set(trainee, { begunAt, result });

@@ -10,13 +10,13 @@ import { hashToken } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
-import { isReviewHeld } from './review-hold.ts';
+import { guardAnswerKeys } from './key-guard.ts';
+import { isOwnReviewHeld, listSharingPapers } from './review-hold.ts';
 
 /** Adds the routes that a candidate's browser uses to take an exam and get the result. */
-export function addCandidateRoutes(
-  app: FastifyInstance,
-  { store, exams, grader, getDelay }: ServerServices,
-): void {
+export function addCandidateRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store, exams, grader, getDelay } = services;
+  guardAnswerKeys(app, services);
   const seatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (!isExamSeat(seat)) throw new HttpError(404, 'noSeat');
@@ -25,7 +25,9 @@ export function addCandidateRoutes(
   // Rejects the request while the review is withheld, because results and appeals can reveal answer keys.
   const reviewSeatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
     const seat = await seatOf(request);
-    if (await isReviewHeld(store, exams, seat.class)) throw new HttpError(409, 'reviewHeld');
+    if (await isOwnReviewHeld(store, exams, seat.class)) throw new HttpError(409, 'reviewHeld');
+    const sharing = await listSharingPapers(store, exams, seat.class);
+    if (sharing.length > 0) throw new HttpError(409, 'reviewHeld', 'shared');
     return seat;
   };
   addRoute(app, candidateRoutes.getScore, async ({ request }) => {

@@ -1,5 +1,12 @@
 import { simVersion } from '#domain';
-import { type AnswerKeyValidation, type Exam, levelPools, listPool, type QuestionBank } from '#exam';
+import {
+  type AnswerKeyValidation,
+  type Exam,
+  isPerformanceTask,
+  levelPools,
+  listPool,
+  type QuestionBank,
+} from '#exam';
 import type { CompiledLevel } from '#levels';
 
 /** Provides the exams, questions and levels from which exam sessions are created. */
@@ -43,6 +50,16 @@ export function collectExamSessionContent(
     levels[id] = found;
   }
   return { simVersion, exam, stock: { ...stock, exams: [exam] }, levels };
+}
+
+/** Returns the IDs of the questions and performance tasks that a session can ask. */
+export function listKeyedTasks({ exam, stock, levels }: ExamSessionContent): ReadonlySet<string> {
+  const questions = stock.items.filter(({ objective, study }) =>
+    exam.tasks.some(
+      (task) => task.objective === objective && (study === undefined ? task.items : task.cases),
+    ),
+  );
+  return new Set([...questions.map(({ id }) => id), ...Object.keys(levels).filter(isPerformanceTask)]);
 }
 
 /** Returns a level for use in an exam, without its solution, hints, coach, lessons or task conditions. */

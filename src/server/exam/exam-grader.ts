@@ -23,7 +23,7 @@ import { newVerificationCode } from '../secrets.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import type { ExamSessionContent } from './exam-content.ts';
 import { ARCHIVED_RESULT_VERSION, type CandidateRecord, type ResultRecord } from './exam-store.ts';
-import type { ExamSeat, HostedExamService } from './hosted-exam-service.ts';
+import { type ExamSeat, type HostedExamService, hasFinished } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
 import { verifyLabs } from './verify-labs.ts';
 
@@ -32,10 +32,14 @@ export interface GradingOutcome {
   readonly result: ResultRecord | null;
   /** Labs that could not be verified and await the instructor's decision. */
   readonly unverified: readonly string[];
+  /** Present if late work is stored that the instructor has neither accepted nor declined. */
+  readonly lateWork?: 'undecided' | 'waiting' | undefined;
+  /** Whether the candidate's browser has been silent since before the deadline, so that it may have more work. */
+  readonly isCutOff?: boolean;
 }
 
 /** The inputs to a candidate's result. */
-interface Submission {
+interface Submission extends Pick<GradingOutcome, 'lateWork' | 'isCutOff'> {
   readonly title: string;
   readonly candidate: CandidateRecord;
   readonly time: { readonly begunAt: number; readonly endsAt: number; readonly extraMinutes: number };
@@ -70,6 +74,12 @@ export class ExamGrader {
     const grading = this.pending.get(seat.id) ?? this.grade(seat).finally(() => this.pending.delete(seat.id));
     this.pending.set(seat.id, grading);
     return grading;
+  }
+
+  /** Returns the graded tasks for statistics. There are none while a late submission could still replace them. */
+  async listSettledTasks(seat: ExamSeat): Promise<ExamAttempt['tasks']> {
+    const { result, lateWork } = await this.gradingOf(seat);
+    return result === null || lateWork === 'waiting' ? [] : result.evidence.sitting.tasks;
   }
 
   /** Returns the signed result, grading the exam if needed. Throws a 409 error if there is no result yet. */
@@ -142,6 +152,11 @@ export class ExamGrader {
   private async grade(seat: ExamSeat): Promise<GradingOutcome> {
     const submission = await this.submissionOf(seat);
     if (submission === null) return { result: null, unverified: [] };
+    const { lateWork, isCutOff = false } = submission;
+    return { ...(await this.gradeSubmission(seat, submission)), lateWork, isCutOff };
+  }
+
+  private async gradeSubmission(seat: ExamSeat, submission: Submission): Promise<GradingOutcome> {
     const previous = await this.exams.store.result(seat.id);
     if (previous?.version === ARCHIVED_RESULT_VERSION) return { result: previous, unverified: [] };
     const isRenamed = previous?.evidence.version === 2 && previous.evidence.held.candidate !== seat.name;
@@ -165,7 +180,10 @@ export class ExamGrader {
     const withdrawn = (await store.withdrawn(seat.classId)).map(({ task }) => task);
     const decisions = await store.labDecisions(seat.id);
     const basis = hashOf([acts.length, arrivals, withdrawn, extraMinutes, countsLate, ...decisions]);
-    return { title: settings.title, candidate, time, acts, withdrawn, decisions, basis };
+    const { lateWork: state, heard } = candidate;
+    const lateWork = now.late > 0 && (state === 'undecided' || state === 'waiting') ? state : undefined;
+    const isCutOff = !hasFinished(arrived.acts) && (heard ?? 0) < time.endsAt;
+    return { title: settings.title, candidate, time, acts, withdrawn, decisions, basis, lateWork, isCutOff };
   }
 
   private async issueResult(

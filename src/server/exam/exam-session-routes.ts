@@ -5,6 +5,7 @@ import { ownedBy } from '../accounts/access-control.ts';
 import { addRoute } from '../add-route.ts';
 import { toClassRecord } from '../class-format.ts';
 import { type ExamSession, isExamSeat, isExamSession, type SeatIn } from '../class-kinds.ts';
+import { listBuiltInQuizQuestions } from '../course/quiz.ts';
 import { deriveClassId, getOrCreateClass, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -38,6 +39,9 @@ export function addExamSessionRoutes(
     exams: source.exams().map(({ id, minutes, text }) => ({ id, minutes, text })),
   }));
 
+  // The instructor's pages cannot read the game's copy of the bank, which is withheld while a paper is running.
+  addRoute(app, examRoutes.listQuizQuestions, async () => ({ questions: listBuiltInQuizQuestions(source) }));
+
   addRoute(app, examRoutes.create, async ({ instructor, readBody }) => {
     const { requestId, ...settings } = readBody();
     const ownership = ownedBy(instructor);
@@ -48,8 +52,8 @@ export function addExamSessionRoutes(
     return toClassRecord(session);
   });
 
-  addRoute(app, examRoutes.getOverview, async ({ params }) =>
-    getExamSessionOverview(store, exams, grader, await findSession(store, params.id)),
+  addRoute(app, examRoutes.getOverview, async ({ params, instructor }) =>
+    getExamSessionOverview(store, exams, grader, await findSession(store, params.id), instructor),
   );
 
   addRoute(app, examRoutes.releaseReview, async ({ params }) => {
@@ -198,7 +202,13 @@ function addCandidateActions(
 
   addRoute(app, examRoutes.acceptLateWork, async ({ params }) => {
     await exams.candidate(params.id);
-    await exams.store.acceptLateSubmissions(params.id);
+    await exams.store.setLateWork(params.id, 'accepted');
+    return {};
+  });
+
+  addRoute(app, examRoutes.declineLateWork, async ({ params }) => {
+    await exams.candidate(params.id);
+    await exams.store.setLateWork(params.id, 'declined');
     return {};
   });
 }

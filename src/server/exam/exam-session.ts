@@ -7,6 +7,7 @@ import {
   isTaskComplete,
 } from '#exam';
 import type { SaveFile } from '#session';
+import { canAccess } from '../accounts/access-control.ts';
 import type { ExamDefinition, ExamSession } from '../class-kinds.ts';
 import { type ClassDraft, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
@@ -17,7 +18,8 @@ import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import { ARCHIVED_RESULT_VERSION } from './exam-store.ts';
 import { getLiveSessionDetails, getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
-import { isReviewHeld, listOpenExtensions } from './review-hold.ts';
+import { isOwnReviewHeld, listSharingPapers } from './review-hold.ts';
+import { listOpenExtensions } from './running-papers.ts';
 import { listSittings } from './sittings.ts';
 
 /** Drafts an exam session. Throws if its time window is invalid or its exam does not exist. */
@@ -48,12 +50,17 @@ function isLabCompleted(evidence: ExamEvidence | undefined, id: string): boolean
   return save?.world?.goal.outcome === 'won' || evidence?.result.rooms[id] === 100;
 }
 
+/** In a course, `title` is that of the course. */
+const namePaper = ({ title, titles, parent }: ExamSession): string =>
+  parent === undefined ? title : `${title}: ${titles['en'] ?? Object.values(titles)[0]}`;
+
 /** Returns the status of every candidate in an exam session, and grades those who have finished. */
 export async function getExamSessionOverview(
   store: ClassStore,
   exams: HostedExamService,
   grader: ExamGrader,
   session: ExamSession,
+  instructor: string,
 ): Promise<ExamSessionOverview> {
   const { id, pin, isLocked, parent } = session;
   const [settings, { exam, stock, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
@@ -82,6 +89,7 @@ export async function getExamSessionOverview(
       ...(own.length > 1 && { attempt: own.findIndex((one) => one.seat === seat.id) + 1 }),
       isAskedFor: requested.has(seat.id),
       now,
+      ...(record.lateWork === 'declined' && { isLateWorkDeclined: true }),
       heard: record.heard,
       done: tasks.filter(
         (task) => isTaskComplete(task, questions) || isLabCompleted(result?.evidence, task.id),
@@ -104,7 +112,11 @@ export async function getExamSessionOverview(
     clock: exams.now(),
     candidates,
     isLocked: isLocked === true,
-    isReviewHeld: await isReviewHeld(store, exams, session),
+    isReviewHeld: await isOwnReviewHeld(store, exams, session),
+    isReviewReleased: settings.isReviewReleased === true,
+    sharedWith: (await listSharingPapers(store, exams, session)).map((one) =>
+      canAccess(instructor, one) ? namePaper(one) : null,
+    ),
     extensions: await listOpenExtensions(store, session, exams.now()),
     appeals: await exams.store.appeals(id),
     withdrawn: await exams.store.withdrawn(id),

@@ -18,6 +18,13 @@ import { fromJson, toJson } from '../store/json.ts';
 import type { Tables } from '../store/tables.ts';
 import type { ExamSessionContent } from './exam-content.ts';
 
+/**
+ * The instructor's decision on work that arrived late, in the order of the stored numbers. A result is pending only
+ * while work is `waiting`. Work without a decision that has not been marked so leaves the result as it was issued.
+ */
+const lateWorkStates = ['undecided', 'accepted', 'waiting', 'declined'] as const;
+export type LateWorkState = (typeof lateWorkStates)[number];
+
 /** A candidate's enrollment and timing. Their actions are stored separately. */
 export interface CandidateRecord {
   readonly seat: string;
@@ -28,6 +35,7 @@ export interface CandidateRecord {
   readonly extraMinutes: number;
   readonly heard: number | null;
   readonly countsLate: boolean;
+  readonly lateWork: LateWorkState;
 }
 
 /** The time at which the server received a run of a lab. `room` is the lab's level ID. */
@@ -65,7 +73,8 @@ const candidateOf = (row: Selectable<Tables['exam_seats']>): CandidateRecord => 
   begunAt: row.begun,
   extraMinutes: row.extra,
   heard: row.heard,
-  countsLate: row.late === 1,
+  countsLate: lateWorkStates[row.late] === 'accepted',
+  lateWork: lateWorkStates[row.late] ?? 'undecided',
 });
 
 /** Stores exam sessions, candidates and results. */
@@ -179,8 +188,12 @@ export class ExamStore {
     await this.updateCandidate(seat).set({ extra: minutes }).execute();
   }
 
-  async acceptLateSubmissions(seat: string): Promise<void> {
-    await this.updateCandidate(seat).set({ late: 1 }).execute();
+  /** Accepted work stays accepted, because it is part of a signed result. */
+  async setLateWork(seat: string, state: LateWorkState): Promise<void> {
+    await this.updateCandidate(seat)
+      .set({ late: lateWorkStates.indexOf(state) })
+      .where('late', '<>', lateWorkStates.indexOf('accepted'))
+      .execute();
   }
 
   private updateCandidate(seat: string, db = this.db) {

@@ -24,7 +24,7 @@ import type { CompiledLevel } from '#levels';
 import type { ExamSession, SeatIn } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';
 import type { Enrollment } from '../store/class-store.ts';
-import { type ExamSessionContent, stripSolutionAndHints } from './exam-content.ts';
+import { type ExamSessionContent, listKeyedTasks, stripSolutionAndHints } from './exam-content.ts';
 import type { CandidateRecord, ExamStore, LabRunReceipt } from './exam-store.ts';
 
 /** Seeds are unsigned 32-bit numbers. */
@@ -64,6 +64,8 @@ export class HostedExamService {
     string,
     { readonly content: Promise<ExamSessionContent>; readonly usedAt: number }
   >();
+  /** These are small, and spare loading the content of every running paper. */
+  private readonly keyedTasks = new Map<string, ReadonlySet<string>>();
 
   /** @param now returns the authoritative wall-clock time in ms */
   constructor(store: ExamStore, now: () => number) {
@@ -82,6 +84,13 @@ export class HostedExamService {
       this.contentCache.delete(id);
     }
     return content;
+  }
+
+  /** See `listKeyedTasks`. */
+  async getKeyedTasks(classId: string): Promise<ReadonlySet<string>> {
+    const tasks = this.keyedTasks.get(classId) ?? listKeyedTasks(await this.getContent(classId));
+    this.keyedTasks.set(classId, tasks);
+    return tasks;
   }
 
   private readContent(classId: string): Promise<ExamSessionContent> {
@@ -210,7 +219,7 @@ export class HostedExamService {
     const { exam, simVersion } = content;
     const { acts } = submissions;
     const arrived = Math.max(arrivedAt, candidate.begunAt);
-    const isLate = this.getStatus(candidate, settings, exam, submissions, arrived).isOver;
+    const { isOver: isLate, late } = this.getStatus(candidate, settings, exam, submissions, arrived);
     const newer = update.from > acts.length ? [] : update.acts.slice(acts.length - update.from);
     const open = await this.listOpenLabs(seat.classId, candidate, acts);
     // A reloaded page resends its runs. One that has not changed is not a late submission.
@@ -231,6 +240,7 @@ export class HostedExamService {
       { arrived, isLate },
     );
     const status = this.getStatus(candidate, settings, exam, await this.getSubmissions(seat.id));
+    if (status.late > late) await this.store.setLateWork(seat.id, 'waiting');
     return { ...status, session: getLiveSessionDetails(settings) };
   }
 
@@ -305,5 +315,5 @@ export class HostedExamService {
 }
 
 /** Whether the candidate has submitted the exam. */
-const hasFinished = (acts: readonly TimedExamAction[]): boolean =>
+export const hasFinished = (acts: readonly TimedExamAction[]): boolean =>
   acts.some(({ act }) => act.act === 'finish');

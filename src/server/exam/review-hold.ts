@@ -1,48 +1,45 @@
-import { getQuizReviewTime } from '#classroom';
-import type { OpenExtension } from '#exam';
+import { DAY_MS } from '#kernel';
 import { type ExamSession, isPretest } from '../class-kinds.ts';
-import { AdjustmentStore } from '../course/adjustment-store.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
-import { getSittingLimit, listSittings } from './sittings.ts';
+import { isAwaitingCandidates, isSecret, listRunningPapers, type Paper } from './running-papers.ts';
+
+/** A standalone session that stays open for longer, as that of an LMS link does, is not an event with an end. */
+const LONGEST_EVENT_MS = 31 * DAY_MS;
 
 /**
- * Whether the review is still withheld. Unless the instructor releases it, it opens when the session has
- * closed and nobody can take the exam any longer. The review of a pretest never opens.
+ * Whether a paper withholds its own review. It opens when nobody can start the paper any longer or the instructor
+ * releases it, but never while someone is answering. The review of a pretest never opens.
  */
-export async function isReviewHeld(
+export async function isOwnReviewHeld(
   store: ClassStore,
   exams: HostedExamService,
   session: ExamSession,
 ): Promise<boolean> {
   // Each form of a pretest is the posttest of the other half of the class.
   if (isPretest(session)) return true;
-  const { holdReview, isReviewReleased, until } = await exams.settings(session.id);
-  const isWithheld =
-    session.kind === 'quiz' ? getQuizReviewTime(session.grading) === 'afterClose' : holdReview;
-  if (!isWithheld || isReviewReleased) return false;
-  return (
-    exams.now() < until ||
-    (await listOpenExtensions(store, session, exams.now())).length > 0 ||
-    exams.isAnyoneWorking(session.id)
-  );
+  const paper = { session, settings: await exams.settings(session.id) };
+  if (!isSecret(paper)) return false;
+  return (await isAwaitingCandidates(store, paper, exams.now())) || exams.isAnyoneWorking(session.id);
 }
 
-/** Lists the trainees whose extension has not expired and who have an attempt that they have not started. */
-export async function listOpenExtensions(
+/** These papers stay open for a whole course, so they delay other reviews only while someone is answering. */
+const isStanding = ({ session, settings }: Paper): boolean =>
+  isPretest(session) || (session.parent === undefined && settings.until - settings.from > LONGEST_EVENT_MS);
+
+/** Lists the other running papers whose keys a session's review could reveal. */
+export async function listSharingPapers(
   store: ClassStore,
-  { id, parent }: ExamSession,
-  now: number,
-): Promise<readonly OpenExtension[]> {
-  if (parent === undefined) return [];
-  const historyOf = await new AdjustmentStore(store.db).read('class', parent.courseId);
-  const open: OpenExtension[] = [];
-  for (const { id: trainee, name } of await store.seatsOf(parent.courseId)) {
-    const adjustment = historyOf(trainee, id).at(-1);
-    const until = adjustment?.extendedUntil ?? now;
-    if (until <= now) continue;
-    const begun = (await listSittings(store.db, id, trainee)).filter(({ begunAt }) => begunAt !== null);
-    if (begun.length < getSittingLimit(adjustment)) open.push({ name, until });
+  exams: HostedExamService,
+  { id }: ExamSession,
+): Promise<readonly ExamSession[]> {
+  const sharing: ExamSession[] = [];
+  for (const paper of await listRunningPapers(store, exams)) {
+    const other = paper.session;
+    if (other.id === id || !isSecret(paper)) continue;
+    const [own, theirs] = await Promise.all([exams.getKeyedTasks(id), exams.getKeyedTasks(other.id)]);
+    if (![...own].some((task) => theirs.has(task))) continue;
+    if (!isStanding(paper) || (await exams.isAnyoneWorking(other.id))) sharing.push(other);
   }
-  return open;
+  return sharing;
 }

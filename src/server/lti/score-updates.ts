@@ -52,11 +52,14 @@ async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: Lti
 
 /** Returns null while the candidate is working, because an exam can expire without any stored change. */
 async function scoreExam({ services }: LtiContext, seat: SeatIn, stored: LtiSeat): Promise<Score | null> {
-  const { result, unverified } = await services.grader.gradingOf(seat);
+  const { result, unverified, lateWork, isCutOff } = await services.grader.gradingOf(seat);
   if (result === null) return unverified.length > 0 ? stored : null;
   const points = result.evidence.result.points / EXAM_POINTS_PER_PERCENT;
+  // Answers that were given offline can still arrive or be accepted. Until then, the exam is like an unfinished lab.
+  const isFinal = (!isCutOff && lateWork === undefined) || stored.result.endsWith('Completed');
+  const isWithheld = !isFinal && points === 0 && stored.result === '';
   return {
-    result: serializeScore({ points, progress: 'Completed' }),
+    result: isWithheld ? '' : serializeScore({ points, progress: isFinal ? 'Completed' : 'InProgress' }),
     // An exam has one submission, even if late answers are accepted afterward.
     submittedAt: stored.submittedAt || result.evidence.finishedAt,
   };

@@ -63,6 +63,7 @@ export class InstructorClient {
     return this.request('POST', 'trainer/classes', { ...defaults, ...overrides });
   }
 
+  /** Unlike the server's default, the session shows each candidate's review immediately. */
   createExamSession(overrides: Partial<ExamSessionSettings> = {}): Promise<ClassRecord> {
     const defaults = {
       title: 'Exam',
@@ -70,6 +71,7 @@ export class InstructorClient {
       password: '',
       draw: 'same',
       keptDays: 365,
+      holdReview: false,
     };
     return this.request('POST', 'trainer/exams', {
       ...defaults,

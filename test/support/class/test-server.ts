@@ -115,6 +115,11 @@ export async function startSeededExam(
   return candidate;
 }
 
+/** Deletes all classes, because one test's running paper would withhold the reviews of the next test. */
+export async function deleteClasses({ store }: TestServer): Promise<void> {
+  await store.db.deleteFrom('classes').execute();
+}
+
 /** Resolves to `ok`, or to the status and error code of a rejected request. */
 export const outcomeOf = (request: Promise<unknown>): Promise<string> =>
   request.then(

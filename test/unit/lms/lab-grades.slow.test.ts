@@ -118,6 +118,24 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
     expect(activity.result.score).toBe(score);
   });
 
+  it.each([
+    ['a graded run with the same cause', 'new', true, '70'],
+    ['a practice run with the same cause', 'practice', true, '70'],
+    ['a graded run with a different cause', 'new', false, '100'],
+  ] as const)('grades the run that follows the debrief of %s', async (_, credit, isSame, score) => {
+    const keysOf = (seed: number) => listAnswerKeys(instantiateLevel(getBuiltInLevel(CASE), seed));
+    const seeds = Array.from({ length: 100 }, (__, index) => index + 8);
+    const seed = seeds.find((one) => keysOf(one).some((key) => keysOf(7).includes(key)) === isSame);
+    const next = wrappingUpSession(CASE, seed ?? expect.fail());
+    next.submit(correctReportFor(next));
+    const undiagnosed = wrappingUp.fork(wrappingUp.frame().world.now);
+    undiagnosed.submit({ type: 'closeIncident' });
+    const activity = new MoodleActivity(version);
+    await savePackageRun(await visit(activity), undiagnosed, credit);
+    await savePackageRun(await visit(activity), next);
+    expect(activity.result.score).toBe(score);
+  });
+
   it('counts each run once toward the attempt limit', async () => {
     const activity = new MoodleActivity(version);
     const outline = { titles: {}, steps: [CASE], labs: { [CASE]: { attempts: 2 } } };

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { CoursePlan, PlannedQuiz } from '#classroom';
 import {
   type Assessment,
@@ -10,7 +10,12 @@ import {
 import { readParallelForms } from '../../../src/courseware/questions/parallel-forms.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
-import { outcomeOf, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+import {
+  deleteClasses,
+  outcomeOf,
+  startTestServer,
+  type TestServer,
+} from '../../support/class/test-server.ts';
 
 const { items } = readParallelForms();
 const [PRETEST, POSTTEST] = [0, 1];
@@ -30,6 +35,7 @@ beforeAll(async () => {
   server = await startTestServer({ now: () => ++clock });
 });
 afterAll(() => server.close());
+afterEach(() => deleteClasses(server));
 
 beforeEach(async () => {
   course = await CourseClient.create(server.trainer, [
@@ -94,7 +100,9 @@ it("never reveals a pretest's keys, and reviews the posttest", async () => {
   await course.setState(PRETEST, 'closed');
   await post(`trainer/exams/${course.activities[PRETEST]}/release`);
   expect(await outcomeOf(pretest.result())).toBe('409 reviewHeld');
-  expect((await (await take(anna, POSTTEST, 4)).result()).items).toHaveLength(FORM_LENGTH);
+  const posttest = await take(anna, POSTTEST, 4);
+  await course.setState(POSTTEST, 'closed');
+  expect((await posttest.result()).items).toHaveLength(FORM_LENGTH);
 });
 
 it('stays ungraded, whatever the plan or the settings say', async () => {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import {
   type CandidatePaperReview,
   type CertificateLookupResult,
@@ -14,6 +14,7 @@ import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import type { InstructorClient } from '../../support/class/instructor-client.ts';
 import { solvedLab } from '../../support/class/solution.ts';
 import {
+  deleteClasses,
   outcomeOf,
   questionBank,
   startSeededExam,
@@ -30,6 +31,7 @@ beforeAll(async () => {
   server = await startTestServer({ now: () => now });
 });
 afterAll(() => server.close());
+afterEach(() => deleteClasses(server));
 
 const get = <T>(path: string) => server.trainer.request<T>('GET', `trainer/${path}`);
 const lookUp = (code: string) =>

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { SignedExamEvidence } from '#exam';
 import { getLevelActivity, type SaveFile } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -8,6 +8,7 @@ import { runEvidenceCommand } from '../../support/class/evidence-command.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { labRunOf, solvedLab } from '../../support/class/solution.ts';
 import {
+  deleteClasses,
   outcomeOf,
   questionBank,
   startSeededExam,
@@ -29,6 +30,7 @@ beforeAll(async () => {
   server = await startTestServer({ now: () => now, exams });
 });
 afterAll(() => server.close());
+afterEach(() => deleteClasses(server));
 
 const post = (path: string, body = {}) => server.trainer.request('POST', `trainer/${path}`, body);
 const join = (pin: string, name: string) =>

@@ -63,7 +63,12 @@ const rejectionOf = (work: Promise<unknown>) =>
 function createExamSession(overrides: Partial<ExamSessionSettings> = {}): Promise<ClassRecord> {
   const defaults = { title: 'June', examId: 'clusters-in-brief', password: '', draw: 'same', keptDays: 365 };
   const window = { from: now, until: now + 60 * MINUTE };
-  return trainer.request('POST', 'trainer/exams', { ...defaults, ...window, ...overrides });
+  return trainer.request('POST', 'trainer/exams', {
+    ...defaults,
+    ...window,
+    holdReview: false,
+    ...overrides,
+  });
 }
 
 /** Runs `sim evidence` and returns its exit code and output. */

@@ -114,6 +114,22 @@ describe('an exam link', () => {
     expect(gradebook.cell('first', 'ada').grade).toBe(await score());
   });
 
+  it.each([
+    ['accepts', 'late'],
+    ['declines', 'late/decline'],
+  ])('sends no 0 for answers given offline until the instructor %s them', async (decision, path) => {
+    const { server, platform, candidate, id, poll, score } = await setUpExam();
+    await poll(6 * 3_600_000);
+    await candidate.answerAll(0, questionBank().items);
+    await poll();
+    expect(platform.scores).toEqual([]);
+    const [seat] = (await server.trainer.getExamSession(id)).candidates;
+    await server.trainer.request('POST', `trainer/candidates/${seat?.id}/${path}`, {});
+    await poll();
+    expect(platform.scores).toMatchObject([{ scoreGiven: await score(), activityProgress: 'Completed' }]);
+    expect((await score()) > 0).toBe(decision === 'accepts');
+  });
+
   it('cannot be joined with the PIN alone', async () => {
     const { server, store, id } = await setUpExam();
     const { pin = '' } = (await store.classBy('id', id)) ?? {};

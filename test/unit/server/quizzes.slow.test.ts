@@ -1,10 +1,11 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Adjustment, CourseCatalog, CoursePlan, PlannedQuiz } from '#classroom';
 import { GRACE_MS, QUIZ_EXAM_ID, type QuestionBank } from '#exam';
 import { updateActivity } from '../../../src/server/store/class-rows.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import {
+  deleteClasses,
   outcomeOf,
   questionBank,
   startTestServer,
@@ -43,6 +44,7 @@ beforeAll(async () => {
   });
 });
 afterAll(() => server.close());
+afterEach(() => deleteClasses(server));
 
 async function openQuiz(changes: Partial<PlannedQuiz> = {}): Promise<void> {
   course = await CourseClient.create(server.trainer, [{ ...QUIZ, ...changes }]);
@@ -98,12 +100,10 @@ describe('the review of a quiz', () => {
     expect(await anna.request('GET', 'exam/score')).toEqual({ points: 1000, isPassed: true });
   });
 
-  it('is immediate under grading version 1, until the course is switched', async () => {
+  it('is also withheld under grading version 1', async () => {
     await openQuiz();
     await updateActivity(server.store.db, quizId(), (quiz) => ({ ...quiz, grading: { openedAt: clock } }));
     const anna = await take(await join('Anna'));
-    expect(await reviewOf(anna)).toBe('ok');
-    await server.trainer.request('POST', `${course.path}/grading`, { version: 2 });
     expect(await reviewOf(anna)).toBe('409 reviewHeld');
   });
 

@@ -15,7 +15,7 @@ import type { HostedExamClient } from './hosted-exam-client.ts';
 /** Why a candidate who has finished cannot see the full result yet. */
 export type PendingResultState =
   | { readonly kind: 'grading' | 'labUnverified' }
-  | { readonly kind: 'reviewHeld'; readonly score: ExamScore };
+  | { readonly kind: 'reviewHeld'; readonly score: ExamScore; readonly isShared: boolean };
 
 /**
  * Returns why a request for the result was rejected, with the score if only the review is withheld. Returns
@@ -23,11 +23,12 @@ export type PendingResultState =
  */
 export async function fetchPendingResultState(
   held: HostedExamClient,
-  { code }: ApiError,
+  { code, detail }: ApiError,
 ): Promise<PendingResultState | null> {
   if (code !== 'reviewHeld') return code === 'labUnverified' ? { kind: code } : null;
   const score = await held.score();
-  return score.ok ? { kind: code, score: score.value } : fetchPendingResultState(held, score.error);
+  if (!score.ok) return fetchPendingResultState(held, score.error);
+  return { kind: code, score: score.value, isShared: detail === 'shared' };
 }
 
 export function PendingResultPage({
@@ -49,7 +50,12 @@ export function PendingResultPage({
     : coursePin === undefined || isQuiz(exam)
       ? keyOf('held.pending.reviewHeld')
       : 'exam-session:course.reviewHeld';
-  const reason = pending.kind === 'reviewHeld' ? heldReason : (`held.pending.${pending.kind}` as const);
+  const reason =
+    pending.kind !== 'reviewHeld'
+      ? (`held.pending.${pending.kind}` as const)
+      : pending.isShared
+        ? 'exam-session:shared.candidate'
+        : heldReason;
   return (
     <NoticePage
       tone={isOnline ? 'neutral' : 'warning'}

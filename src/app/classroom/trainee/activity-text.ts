@@ -5,6 +5,7 @@ import {
   type GradebookCell,
   OWN_DESIGN,
 } from '#classroom';
+import { roundPercent } from '#exam';
 import { i18n, selectTranslation, t } from '#i18n';
 import { findModule } from '../../platform/progress/course-order.ts';
 import { localize } from '../../shell/module-title.ts';
@@ -34,7 +35,9 @@ export const formatDateTime = (time: number): string =>
   new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' }).format(time);
 
 export const formatPercentage = (percent: number): string =>
-  new Intl.NumberFormat(i18n.language, { style: 'percent', maximumFractionDigits: 1 }).format(percent / 100);
+  new Intl.NumberFormat(i18n.language, { style: 'percent', maximumFractionDigits: 1 }).format(
+    roundPercent(percent) / 100,
+  );
 
 export const formatDecimal = (value: number): string =>
   new Intl.NumberFormat(i18n.language, { maximumFractionDigits: 2 }).format(value);

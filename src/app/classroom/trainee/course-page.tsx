@@ -120,7 +120,7 @@ function TraineeActivity(props: {
       : [t('facts.attemptsLeft', { count: attemptsLeft })]),
     ...(notice === undefined || notice === 'closed' ? [] : [t(`facts.${notice}`)]),
     ...listGradeNotes(activity, cell, grade),
-    ...describeSittings(cell, grade).map(({ text }) => text),
+    ...describeSittings(activity, cell, grade).map(({ text }) => text),
   ];
   return (
     <ActivityItem name={name} settings={settings} facts={facts} state={state}>

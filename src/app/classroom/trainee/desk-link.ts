@@ -5,7 +5,7 @@ import {
   type DisconnectReason,
   type SavedDeskState,
 } from '#classroom';
-import { hasSeenAnswerHint, type Session } from '#session';
+import { getLevelActivity, hasSeenAnswerHint, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { browserSocketHost } from '../../platform/api/browser-socket-host.ts';
 import { createStore, type ReadableStore } from '../../platform/store/external-store.ts';
@@ -75,13 +75,20 @@ function syncOnChange(game: Game, desk: Desk, connection: DeskConnection): () =>
     const isRunning = session.frame().world.goal.outcome === 'running';
     if (grading !== null && isRunning && desk.view.kind === 'debrief') desk.markAnswerSeen();
   };
+  const recordDebrief = () => {
+    const hasEnded = session.frame().world.goal.outcome !== 'running';
+    if (grading !== null && hasEnded && getLevelActivity(session.level).hasDiagnosis)
+      desk.markCauseExplained();
+  };
   countHints();
   reportView();
+  recordDebrief();
   let logged = session.log().length;
   const stops = [
     director.subscribe(countHints),
     view.subscribe(reportView),
     session.subscribe(({ world, events }) => {
+      recordDebrief();
       const { length } = session.log();
       const hasProgressed =
         world.goal.outcome !== 'running' || events.some(({ type }) => type === 'objective.met');

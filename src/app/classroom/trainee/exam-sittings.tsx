@@ -1,18 +1,26 @@
 import { useTranslation } from 'react-i18next';
-import type { ExamSitting, Grade, GradebookCell } from '#classroom';
+import {
+  type CourseActivity,
+  type ExamSitting,
+  type Grade,
+  type GradebookCell,
+  hasPassMark,
+} from '#classroom';
 import { t } from '#i18n';
 import { RowButton } from './activity-item.tsx';
 import { formatPercentage } from './activity-text.ts';
 
-function formatOutcome({ exam }: ExamSitting): string {
+function formatOutcome({ exam }: ExamSitting, canFail: boolean): string {
   if (typeof exam === 'string') return t(`class:attempts.status.${exam}`);
-  return t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', {
-    percent: formatPercentage(exam.points / 10),
-  });
+  const percent = formatPercentage(exam.points / 10);
+  return canFail
+    ? t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', { percent })
+    : percent;
 }
 
 /** Describes each attempt if there are several or a kept grade counts, and marks the graded one. */
 export function describeSittings(
+  activity: CourseActivity,
   cell: GradebookCell | null,
   grade: Grade | undefined,
 ): readonly { seat: string; text: string }[] {
@@ -20,7 +28,7 @@ export function describeSittings(
   return (cell?.sittings ?? single).map((sitting, index) => {
     const key =
       sitting.seat === cell?.seat && cell.percent !== null && grade?.kept === undefined ? 'graded' : 'result';
-    const values = { attempt: index + 1, result: formatOutcome(sitting) };
+    const values = { attempt: index + 1, result: formatOutcome(sitting, hasPassMark(activity, grade)) };
     return { seat: sitting.seat, text: t(`exam-session:attempt.${key}`, values) };
   });
 }

@@ -8,6 +8,7 @@ import {
   getCountedAttempt,
   getWeight,
   hasPassed,
+  hasPassMark,
   isAssigned,
   isTotalPending,
   type OwnResult,
@@ -87,15 +88,15 @@ export function describeGradeWithoutOverride(cell: GradebookCell | null, grade: 
 
 /** Lists what a grade's number does not show: whether the work was passed or finished, and any exceptions. */
 export function listGradeNotes(
-  { kind, assessment }: Pick<CourseActivity, 'kind' | 'assessment'>,
+  activity: Pick<CourseActivity, 'kind' | 'assessment'>,
   cell: GradebookCell | null,
   grade: Grade | undefined,
 ): readonly string[] {
   const adjustment: Adjustment = grade?.history?.at(-1) ?? {};
   const isCalculated = adjustment.override === undefined && !grade?.isKept && !grade?.isResultPending;
-  const counted = kind === 'lab' && cell !== null && isCalculated && getCountedAttempt(cell);
+  const counted = activity.kind === 'lab' && cell !== null && isCalculated && getCountedAttempt(cell);
   const hasResult = cell !== null && isCalculated && (counted || typeof cell.exam === 'object');
-  const canFail = assessment === undefined && (kind !== 'lab' || grade?.status !== 'ungraded');
+  const canFail = hasPassMark(activity, grade);
   return [
     hasResult && canFail && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
     counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
@@ -105,6 +106,7 @@ export function listGradeNotes(
       counted.score?.medal !== 'gold' &&
       t('grading:injected', { count: counted.faults }),
     cell?.reportDueAt !== undefined && t('class:desk.need.reportDue'),
+    cell?.lateWork && t('grading:late.waiting'),
     grade?.tookNoPart && t('teams:tookNoPart'),
     grade?.isKept && t(grade.isFromEarlierTeam ? 'teams:kept.note' : 'grading:kept'),
     grade?.status === 'missing' && t('grading:countsAsZero'),

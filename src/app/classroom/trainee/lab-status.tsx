@@ -49,10 +49,11 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
     const limit = left === undefined ? '' : t('restart.left', { count: left });
     return `${limit} ${t(`rule.${rule ?? settings.grading?.rule ?? 'best'}`)}`.trim();
   };
-  const { isLongRun, hasSeed } = getLabActivity(settings);
+  const { isLongRun, hasSeed, hasDiagnosis } = getLabActivity(settings);
   const current =
     isRunning && notice !== 'attemptLimit' ? [t(isLongRun ? 'restart.endsYear' : 'restart.usesAttempt')] : [];
-  return [...current, describeNext(), t(`restart.${hasSeed ? kind : 'challenge'}`)].join(' ');
+  const forfeit = hasDiagnosis && !isRunning ? [t(`restart.explained.${kind}`)] : [];
+  return [...current, describeNext(), t(`restart.${hasSeed ? kind : 'challenge'}`), ...forfeit].join(' ');
 }
 
 /** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
@@ -64,6 +65,7 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const hasSeenAnswer = useHasSeenAnswer(game);
   const { kind, hasDiagnosis } = getLevelActivity(game.session.level);
   const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
+  const restart = getRestartKind(seat.settings);
   if (wasAbsent && !isRunning && game.grading !== null)
     return <p className="app-notice">{t('teams:missed')}</p>;
   return (
@@ -73,7 +75,10 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
       )}
       {game.grading !== null && !isRunning && <RunResult activeSeat={activeSeat} />}
       {game.grading !== null && !isRunning && notice === undefined && (
-        <p className="class-quiet">{t(`grading:rule.${rule}`)}</p>
+        <p className="class-quiet">
+          {t(`grading:rule.${rule}`)}
+          {hasDiagnosis && restart !== 'free' && ` ${t(`grading:restart.explained.${restart}`)}`}
+        </p>
       )}
       {notice !== undefined && (
         <p className="app-notice" role="status">

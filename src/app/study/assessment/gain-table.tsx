@@ -1,18 +1,17 @@
 import { useTranslation } from 'react-i18next';
-import { type CourseTestResults, type Gain, measureGain, type TestResults } from '#exam';
+import { type CourseTestResults, type Gain, measureGain, roundPercent, type TestResults } from '#exam';
 import { i18n, selectTranslation } from '#i18n';
 import { Card } from '../../shell/controls/card.tsx';
 import './gain-table.css';
 
+const format = (value: number, options: Intl.NumberFormatOptions): string =>
+  new Intl.NumberFormat(i18n.language, { maximumFractionDigits: 1, ...options }).format(value);
+
 export const formatScore = (percent: number | null): string =>
-  percent === null ? '–' : new Intl.NumberFormat(i18n.language, { style: 'percent' }).format(percent / 100);
+  percent === null ? '–' : format(roundPercent(percent) / 100, { style: 'percent' });
 
 export const formatGain = (points: number | null): string =>
-  points === null
-    ? '–'
-    : new Intl.NumberFormat(i18n.language, { maximumFractionDigits: 0, signDisplay: 'exceptZero' }).format(
-        points,
-      );
+  points === null ? '–' : format(roundPercent(points), { signDisplay: 'exceptZero' });
 
 export function GainHeaders() {
   const { t } = useTranslation('assessment');

@@ -1,4 +1,3 @@
-import { rooms } from 'virtual:rooms';
 import { simVersion } from '#domain';
 import type { ExamQuestion } from '#exam';
 import { currentLanguage, translate } from '#i18n';
@@ -67,8 +66,11 @@ export function createExerciseRequest(
   };
 }
 
+export const findExercisePage = (name: string): HandbookPageMetadata | undefined =>
+  handbookPages.find(({ id }) => getDemoRouteName(id) === name);
+
 async function buildForPage(name: string) {
-  const page = handbookPages.find(({ id }) => getDemoRouteName(id) === name);
+  const page = findExercisePage(name);
   if (page === undefined) return null;
   const room = handbookDemos[page.room];
   const titles = { [currentLanguage().id]: translate(`handbook:page.${page.id}.title`, {}) };
@@ -76,7 +78,8 @@ async function buildForPage(name: string) {
 }
 
 async function buildForQuestion(name: string) {
-  const [question, simulation] = [await loadBuiltInQuestion(name), rooms[name]];
+  const [question, { rooms }] = await Promise.all([loadBuiltInQuestion(name), import('virtual:rooms')]);
+  const simulation = rooms[name];
   if (question === null || simulation === undefined) return null;
   const room = toQuestionSetup(simulation);
   const titles = { [currentLanguage().id]: translate('practice:try.title', {}) };

@@ -5,7 +5,8 @@ import { GameScreen } from '../../play/room/game-screen.tsx';
 import { GameLayout } from '../../play/room/room-screen.tsx';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
-import { createExerciseRequest } from './exercise-request.ts';
+import { KeyGate } from '../questions/key-gate.tsx';
+import { createExerciseRequest, findExercisePage } from './exercise-request.ts';
 import { HandbookExercisePanel } from './handbook-exercise-panel.tsx';
 import { QuestionExercisePanel } from './question-exercise-panel.tsx';
 
@@ -16,7 +17,12 @@ interface ExerciseScreenProps {
 }
 
 /** An unscored rack room in the state that a question or handbook page describes. */
-export function ExerciseScreen({ room, back }: ExerciseScreenProps) {
+export function ExerciseScreen(props: ExerciseScreenProps) {
+  const exercise = <ExerciseRoom {...props} />;
+  return findExercisePage(props.room) ? exercise : <KeyGate set="bank">{exercise}</KeyGate>;
+}
+
+function ExerciseRoom({ room, back }: ExerciseScreenProps) {
   const { t } = useTranslation('practice');
   const request = useMemo(() => createExerciseRequest({ screen: 'try', room, back }), [room, back]);
   const link = (

@@ -6,6 +6,7 @@ import { useServices } from '../../platform/services.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { LocalExamScreen } from '../exam/local-exam-screen.tsx';
+import { KeyGate } from '../questions/key-gate.tsx';
 import { ModulePracticePage } from './module-practice.tsx';
 import { PlacementPage } from './placement-page.tsx';
 import { PracticeOverview } from './practice-overview.tsx';
@@ -41,7 +42,12 @@ function StudyScreen({ path }: { readonly path: readonly string[] }) {
   const [, page, subject = ''] = path;
   if (page === undefined) return <PracticeOverview stores={stores} />;
   if (page === 'placement') return <PlacementPage stores={stores} />;
-  if (page === 'assessment') return <AssessmentPage />;
+  if (page === 'assessment')
+    return (
+      <KeyGate set="forms">
+        <AssessmentPage />
+      </KeyGate>
+    );
   if (page === 'new-quiz') return <QuizSetupPage stores={stores} />;
   if (page === 'quiz') return <QuizPage stores={stores} />;
   const module = findModule(subject);

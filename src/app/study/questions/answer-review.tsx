@@ -6,6 +6,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalDialog } from '../../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { useKeyHold } from './key-hold.ts';
 import { loadBuiltInQuestion } from './retired-questions.ts';
 import type { AnswerPlaybackProps } from './review/answer-playback.tsx';
 import { OutsideForm } from './review/outside-form.tsx';
@@ -24,10 +25,11 @@ interface AnswerReviewProps {
 
 /** Offers ways to study a question after it has been answered. Only built-in questions can be simulated. */
 export function AnswerReview({ item, answer }: AnswerReviewProps) {
-  const { t } = useTranslation('practice');
-  const [builtIn = null, contrasts = {}] =
-    useResolvedValue(() => Promise.all([loadBuiltInQuestion(item.id), loadContrasts(item.id)]), item.id) ??
-    [];
+  const { t } = useTranslation(['practice', 'exam-session']);
+  const hold = useKeyHold('bank');
+  const load = async () =>
+    hold === null ? Promise.all([loadBuiltInQuestion(item.id), loadContrasts(item.id)]) : null;
+  const [builtIn = null, contrasts = {}] = useResolvedValue(load, `${item.id} ${hold === null}`) ?? [];
   const contrast = selectContrast(contrasts, item, answer);
   // Questions from an earlier release's results have no references of their own.
   const reference = item.reference ?? builtIn?.reference;
@@ -41,6 +43,7 @@ export function AnswerReview({ item, answer }: AnswerReviewProps) {
         </ErrorBoundary>
       )}
       {reference?.isSourceOnly && <p>{t('review.sourceOnly')}</p>}
+      {hold && <p>{t('exam-session:withheld.review')}</p>}
       {builtIn !== null && !reference?.isSourceOnly && (
         <div className="app-row">
           {contrast !== null && <WatchButton item={item} answer={answer} contrast={contrast} />}

@@ -8,7 +8,7 @@ export async function loadRetiredQuestion(id: string): Promise<ExamQuestion | nu
 
 /** Loads an active or retired built-in question. Returns null if there is none with this ID. */
 export async function loadBuiltInQuestion(id: string): Promise<ExamQuestion | null> {
-  const { stock } = await import('virtual:items');
+  const { stock } = await import('virtual:question-bank');
   if (Object.hasOwn(stock.successors ?? {}, id)) return loadRetiredQuestion(id);
   return stock.items.find((item) => item.id === id) ?? null;
 }

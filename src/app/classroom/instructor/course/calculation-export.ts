@@ -4,6 +4,7 @@ import {
   getWeight,
   type HistoryEntry,
   hasPassed,
+  hasPassMark,
   isCounted,
   isTotalPending,
 } from '#classroom';
@@ -63,8 +64,10 @@ export function buildCalculationTable(
       getWeight(activity.grading),
       unknown ?? weight,
       unknown ?? Number((weight * (percent ?? 0)).toFixed(4)),
-      cell?.percent ?? '',
-      isPassed === undefined ? '' : formatYesNo(isPassed),
+      cell?.lateWork?.isPending ? t('grading:late.waiting') : (cell?.percent ?? ''),
+      isPassed === undefined || grade.isResultPending || !hasPassMark(activity, grade)
+        ? ''
+        : formatYesNo(isPassed),
       adjustment === undefined ? '' : describeAdjustment(adjustment),
       adjustment?.reason ?? '',
     ];

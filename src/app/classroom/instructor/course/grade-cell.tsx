@@ -9,6 +9,7 @@ import { describeSittings } from '../../trainee/exam-sittings.tsx';
 import { listGradeNotes } from '../../trainee/grade-text.ts';
 import { AttemptsDialog } from '../attempts-dialog.tsx';
 import { hrefOfExamPage } from '../exam/exam-subpage.ts';
+import { LateWorkButtons } from '../exam/late-work-buttons.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { AdjustmentDialog } from './adjustment-dialog.tsx';
 
@@ -17,22 +18,24 @@ interface GradeCellProps {
   readonly row: GradebookRow;
   readonly activity: NamedActivity;
   readonly index: number;
-  /** Null if an LMS manages the grades. */
-  readonly send: SendChange | null;
+  readonly send: SendChange;
+  /** False if an LMS manages the grades. */
+  readonly canAdjust: boolean;
 }
 
 /** Shows a trainee's grade in an activity and how it counts, with the controls to inspect and adjust it. */
-export function GradeCell({ send, ...props }: GradeCellProps) {
+export function GradeCell({ send, canAdjust, ...props }: GradeCellProps) {
   const { t } = useTranslation('grading');
   const [isAdjusting, setAdjusting] = useState(false);
   const { row, activity, index } = props;
   const label = t('adjust.button', { name: row.name, activity: activity.name });
   const notes = listGradeNotes(activity, row.cells[index] ?? null, row.grades[index]);
+  const lateWork = row.cells[index]?.lateWork;
   return (
     <td>
       <div className="grade-cell">
         <WorkLink {...props} />
-        {send !== null && (
+        {canAdjust && (
           <ActionButton
             size="small"
             kind="quiet"
@@ -45,20 +48,19 @@ export function GradeCell({ send, ...props }: GradeCellProps) {
         )}
       </div>
       {notes.length > 0 && <small className="grade-notes">{notes.join(' · ')}</small>}
-      {describeSittings(row.cells[index] ?? null, row.grades[index]).map(({ seat, text }) => (
+      {lateWork && <LateWorkButtons seat={lateWork.seat} name={row.name} send={send} />}
+      {describeSittings(activity, row.cells[index] ?? null, row.grades[index]).map(({ seat, text }) => (
         <small key={seat} className="grade-notes">
           <a href={hrefOfExamPage(activity.id, { paper: seat })}>{text}</a>
         </small>
       ))}
-      {isAdjusting && send !== null && (
-        <AdjustmentDialog {...props} send={send} onClose={() => setAdjusting(false)} />
-      )}
+      {isAdjusting && <AdjustmentDialog {...props} send={send} onClose={() => setAdjusting(false)} />}
     </td>
   );
 }
 
 /** The result, which opens the trainee's attempts, their paper or their run in progress. */
-function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send'>) {
+function WorkLink({ row, activity, index }: Omit<GradeCellProps, 'send' | 'canAdjust'>) {
   const [isOpen, setOpen] = useState(false);
   const cell: GradebookCell | null = row.cells[index] ?? null;
   const result = <ActivityResult activity={activity} cell={cell} grade={row.grades[index]} />;

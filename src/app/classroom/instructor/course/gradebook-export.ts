@@ -1,12 +1,14 @@
 import {
   type AttemptResult,
   attemptStatus,
+  type CourseActivity,
   type ExamSitting,
   type Grade,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
   getScoreKind,
+  hasPassMark,
   isCounted,
   isGradableAttempt,
   isTotalPending,
@@ -50,9 +52,13 @@ type AttemptRow = Partial<
 const hasAddedColumns = ({ activities }: Results): boolean =>
   activities.some(({ grading }) => grading.version === 2);
 
+/** Counts the results that an export waits for. A late submission needs a decision, so waiting would not help. */
 export const countPendingResults = ({ rows }: Results): number =>
   rows.flatMap(({ cells, grades }) =>
-    grades.filter(({ isResultPending }, index) => isResultPending || cells[index]?.isVerifying),
+    grades.filter(
+      ({ isResultPending }, index) =>
+        (isResultPending && !cells[index]?.lateWork) || cells[index]?.isVerifying,
+    ),
   ).length;
 
 export function sortByName(rows: readonly GradebookRow[]): readonly GradebookRow[] {
@@ -79,7 +85,9 @@ export function buildGradeTable(results: Results): Table {
     ...sortByName(results.rows).map((row) => [
       row.name,
       isTotalPending(row.grades) ? t('grading:pending.value') : (row.total ?? ''),
-      ...row.grades.map(toGradeCell),
+      ...row.grades.map((grade, index) =>
+        grade.isResultPending && row.cells[index]?.lateWork ? t('grading:late.waiting') : toGradeCell(grade),
+      ),
       ...added(
         listNames(row, ({ status }) => status === 'missing'),
         listNames(row, (grade) => !isCounted(grade) && !isTotalPending([grade])),
@@ -96,7 +104,7 @@ export function buildAttemptTable(results: Results): Table {
   const named = withNames(activities);
   const attempts = sortByName(rows).flatMap(({ name, cells, grades }) =>
     named.flatMap((activity, index) =>
-      describeAttempts(cells[index] ?? null, grades[index]).map(
+      describeAttempts(activity, cells[index] ?? null, grades[index]).map(
         (row): AttemptRow => ({ name, activity: activity.name, level: activity.levelId, ...row }),
       ),
     ),
@@ -114,19 +122,27 @@ export function buildAttemptTable(results: Results): Table {
 }
 
 /** A kept grade has a row of its own while it takes the place of the graded attempt. */
-function describeAttempts(cell: GradebookCell | null, grade: Grade | undefined): readonly AttemptRow[] {
-  if (grade?.kept === undefined || grade.isResultPending) return describeCell(cell, true);
+function describeAttempts(
+  activity: CourseActivity,
+  cell: GradebookCell | null,
+  grade: Grade | undefined,
+): readonly AttemptRow[] {
+  const [isGraded, canFail] = [grade?.status !== 'ungraded', hasPassMark(activity, grade)];
+  if (grade?.kept === undefined || grade.isResultPending) return describeCell(cell, { isGraded, canFail });
   const kept = {
     status: t(grade.isFromEarlierTeam ? 'teams:kept.attempt' : 'grading:keptAttempt'),
-    graded: formatYesNo(true),
+    graded: formatYesNo(isGraded),
     points: grade.kept,
     maximum: 100,
-    passed: grade.isPassed === undefined ? '' : formatYesNo(grade.isPassed),
+    passed: grade.isPassed === undefined || !canFail ? '' : formatYesNo(grade.isPassed),
   };
-  return [kept, ...describeCell(cell, false)];
+  return [kept, ...describeCell(cell, { isGraded: false, canFail })];
 }
 
-function describeCell(cell: GradebookCell | null, isGraded: boolean): readonly AttemptRow[] {
+/** Whether a result counts toward the total, and whether it is reported as passed or not. */
+type Marking = Readonly<Record<'isGraded' | 'canFail', boolean>>;
+
+function describeCell(cell: GradebookCell | null, { isGraded, canFail }: Marking): readonly AttemptRow[] {
   if (cell === null) return [];
   if (cell.isVerifying) {
     const status = t(`class:desk.need.${cell.reportDueAt === undefined ? 'verifying' : 'reportDue'}`);
@@ -135,7 +151,8 @@ function describeCell(cell: GradebookCell | null, isGraded: boolean): readonly A
   if (cell.exam !== undefined)
     return (cell.sittings ?? [{ seat: cell.seat, exam: cell.exam }]).map(({ seat, exam }, index) => ({
       attempt: index + 1,
-      ...describeExam(exam, isGraded && seat === cell.seat),
+      ...describeExam(exam, { isGraded: isGraded && seat === cell.seat, canFail }),
+      ...(seat === cell.lateWork?.seat && describeLateWork(cell.lateWork)),
     }));
   const ended = cell.attempts.map((result) => {
     const { attempt, endedAt, hints, ungraded: reason } = result;
@@ -147,6 +164,7 @@ function describeCell(cell: GradebookCell | null, isGraded: boolean): readonly A
       graded: reason === undefined ? graded : t(`courses:ungraded.${reason}`),
       hints,
       ...describeScore(result),
+      ...(!canFail && { passed: '' }),
     };
   });
   const isOpen = cell.attempts.every(({ attempt }) => attempt !== cell.attempt);
@@ -155,16 +173,21 @@ function describeCell(cell: GradebookCell | null, isGraded: boolean): readonly A
   return isOpen ? [...ended, open] : ended;
 }
 
-function describeExam(exam: ExamSitting['exam'], isGraded: boolean): AttemptRow {
+const describeLateWork = ({ isPending }: NonNullable<GradebookCell['lateWork']>): AttemptRow => ({
+  status: t('grading:late.waiting'),
+  ...(isPending && { points: t('grading:pending.value'), passed: '' }),
+});
+
+function describeExam(exam: ExamSitting['exam'], { isGraded, canFail }: Marking): AttemptRow {
   if (typeof exam === 'string') return { status: t('courses:status.unfinished'), graded: formatYesNo(false) };
   const { points, isPassed, endedAt } = exam;
   return {
     date: new Date(endedAt),
-    status: t(isPassed ? 'courses:status.passed' : 'courses:status.failed'),
+    status: t(canFail ? `courses:status.${isPassed ? 'passed' : 'failed'}` : 'grading:finished'),
     graded: formatYesNo(isGraded),
     points,
     maximum: 1000,
-    passed: formatYesNo(isPassed),
+    passed: canFail ? formatYesNo(isPassed) : '',
   };
 }
 

@@ -77,7 +77,8 @@ function TraineeRow(props: {
           row={props.row}
           activity={activity}
           index={index}
-          send={code === '' ? null : props.send}
+          send={props.send}
+          canAdjust={code !== ''}
         />
       ))}
     </tr>

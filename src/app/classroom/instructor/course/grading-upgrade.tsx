@@ -4,7 +4,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useImpactCheck } from '../impact/use-impact-check.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
 
-const CHANGES = ['cases', 'unfinished', 'restarts', 'total', 'quizzes'] as const;
+const CHANGES = ['cases', 'unfinished', 'restarts', 'total'] as const;
 
 /** Offers the current grading rules to a course from an earlier release. */
 export function GradingUpgradeNotice({ gradebook: { course, activities }, send }: CoursePageProps) {

@@ -1,18 +1,18 @@
-import { stock } from 'virtual:items';
-import { mapValues } from '#kernel';
-import { findModule } from '../../../platform/progress/course-order.ts';
-import { isTaughtInModule } from '../../../study/practice/module-questions.ts';
+import { practicePagesByModule } from 'virtual:learning-path/practice-pages';
 import { questionRoute } from '../../../study/practice/question-route.ts';
 
-/** Lists the built-in questions that a quiz on a module can ask. A quiz has no case studies. */
-export function listModuleQuestions(moduleId: string) {
-  const module = findModule(moduleId);
-  if (module === undefined) return [];
-  return stock.items
-    .filter((item) => item.study === undefined && isTaughtInModule(item, module))
-    .map(({ id, text }) => ({
+interface QuizQuestion {
+  readonly id: string;
+  readonly titles: Readonly<Record<string, string>>;
+  readonly page: string;
+}
+
+/** Selects the built-in questions that a quiz on a module can ask. */
+export const listModuleQuestions = (questions: readonly QuizQuestion[], moduleId: string) =>
+  questions
+    .filter(({ page }) => practicePagesByModule[moduleId]?.includes(page))
+    .map(({ id, titles }) => ({
       id,
-      titles: mapValues(text, ({ question }) => question),
+      titles,
       preview: questionRoute({ id, seed: null, answer: [], scope: null }),
     }));
-}

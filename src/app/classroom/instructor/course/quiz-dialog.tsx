@@ -1,6 +1,7 @@
 import { moduleIndex } from 'virtual:learning-path';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { examRoutes } from '#api';
 import { ACTIVITY_MINUTES, type CourseCatalog, MAX_QUIZ_QUESTIONS, questionSources } from '#classroom';
 import { FORM_LENGTH } from '#exam';
 import { selectTranslation } from '#i18n';
@@ -9,10 +10,11 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { CheckboxField, FieldGroup, RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { InputField, SelectField } from '../../../shell/controls/field.tsx';
 import { formatModuleTitle } from '../../../shell/module-title.ts';
-import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { ApiFormDialog, NameField } from '../form-controls.tsx';
+import { useInstructorQuery } from '../instructor-api.ts';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 import { ChoiceRow } from './choice-row.tsx';
+import { listModuleQuestions } from './module-questions.ts';
 import { planAssessments } from './plan-assessments.ts';
 
 /** A quiz draws from the topics of one question source, from a module, or from individual custom questions. */
@@ -36,12 +38,8 @@ function useChoices(
   mode: Mode,
   moduleId: string,
 ): readonly Choice[] | null {
-  const moduleQuestions = useResolvedValue(
-    async () =>
-      mode === 'module' ? (await import('./module-questions.ts')).listModuleQuestions(moduleId) : [],
-    `${mode} ${moduleId}`,
-  );
-  if (mode === 'module') return moduleQuestions;
+  const { data } = useInstructorQuery(examRoutes.listQuizQuestions());
+  if (mode === 'module') return data === undefined ? null : listModuleQuestions(data.questions, moduleId);
   if (mode === 'individual') return customQuestions;
   return topics
     .map(({ id, titles, questions: builtIn }) => {

@@ -14,10 +14,11 @@ export function CandidateTableRow(props: {
   /** A pretest or posttest has no passing score. */
   readonly isAssessment: boolean;
   readonly onLate: () => void;
+  readonly onDeclineLate: () => void;
   readonly onExtraTime: () => void;
   readonly onRemove: () => void;
 }) {
-  const { t } = useTranslation(['class', 'exam-session']);
+  const { t } = useTranslation(['class', 'exam-session', 'grading']);
   const { candidate, clock } = props;
   const { now, attempt, done, tasks, points, isPassed } = candidate;
   const name =
@@ -38,6 +39,7 @@ export function CandidateTableRow(props: {
       <td>
         {t(`exam.state.${state}`)}
         {now.late > 0 && <small>{t('exam.lateCount', { count: now.late })}</small>}
+        {candidate.isLateWorkDeclined && <small>{t('grading:late.declined')}</small>}
       </td>
       <td className="desk-number">{t('exam.doneOf', { done, tasks })}</td>
       <td className="desk-number">
@@ -49,7 +51,10 @@ export function CandidateTableRow(props: {
       <td className="desk-number">{points === null ? '–' : formatResult(points)}</td>
       <td>
         <div className="app-row">
-          {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}
+          {now.late > 0 && button(t('exam.letCount'), props.onLate, state === 'late' ? 'primary' : undefined)}
+          {now.late > 0 &&
+            !candidate.isLateWorkDeclined &&
+            button(t('grading:late.decline'), props.onDeclineLate)}
           <LinkButton
             size="small"
             href={props.paperHref}

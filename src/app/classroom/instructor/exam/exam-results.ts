@@ -6,7 +6,7 @@ import { formatCsv } from '../spreadsheet/csv.ts';
 
 /** Formats an exam session's results as CSV, with one row per candidate. */
 export function formatExamResultsCsv(
-  { candidates, clock }: ExamSessionOverview,
+  { candidates, clock, facts }: ExamSessionOverview,
   t: TFunction<['class', 'exam-session']>,
 ): string {
   const head = [
@@ -21,7 +21,7 @@ export function formatExamResultsCsv(
     one.done,
     one.now.extraMinutes,
     one.points ?? '',
-    one.points === null ? '' : t(one.isPassed ? 'exam.yes' : 'exam.no'),
+    one.points === null || facts.exam.assessment ? '' : t(one.isPassed ? 'exam.yes' : 'exam.no'),
     one.tasks,
   ]);
   return formatCsv([head, ...lines]);

@@ -21,7 +21,7 @@ import { AppealList } from './appeals.tsx';
 import { CandidateTableRow } from './candidate-table-row.tsx';
 import { hrefOfExamPage, useExamSubpage } from './exam-subpage.ts';
 import { MINUTES_INPUT, RequestDialog } from './request-dialog.tsx';
-import { ReleaseAnswerReviewButton } from './review-release.tsx';
+import { ReviewStatus } from './review-release.tsx';
 import { SessionControls } from './session-controls.tsx';
 import { UnverifiedLabPrompts } from './unverified-labs.tsx';
 import { type SessionAction, type SessionRequest, useExamSession } from './use-exam-session.ts';
@@ -64,15 +64,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         {course === undefined && <UndeliveredGradesNotice classId={classId} />}
         <SessionDetails overview={overview} />
         <SessionControls {...session} act={act} />
-        {facts.exam.assessment === 'pretest' && (
-          <p className="class-quiet">{t('assessment:class.reviewHeld')}</p>
-        )}
-        {overview.isReviewHeld && facts.exam.assessment !== 'pretest' && (
-          <ReleaseAnswerReviewButton
-            overview={overview}
-            onRelease={() => act(examRoutes.releaseReview({ id: classId }))}
-          />
-        )}
+        <ReviewStatus overview={overview} onRelease={() => act(examRoutes.releaseReview({ id: classId }))} />
         <OpenExtensions overview={overview} />
         {course === undefined && (
           <AdmissionControls classId={classId} isLocked={overview.isLocked} seats={candidates} />
@@ -205,6 +197,7 @@ function Candidates(props: {
               isAssessment={overview.facts.exam.assessment !== undefined}
               paperHref={hrefOfExamPage(classId, { paper: one.id })}
               onLate={() => act(examRoutes.acceptLateWork({ id: one.id }))}
+              onDeclineLate={() => act(examRoutes.declineLateWork({ id: one.id }))}
               onExtraTime={() => setDialog({ what: 'extra', of: one })}
               onRemove={() => setDialog({ what: 'remove', of: one })}
             />

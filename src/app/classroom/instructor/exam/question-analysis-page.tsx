@@ -1,16 +1,16 @@
 import { useTranslation } from 'react-i18next';
 import { examRoutes } from '#api';
 import { isPerformanceTask, type LabStatistics, type QuestionStatistics } from '#exam';
-import { formatPercent, selectTranslation } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { Card } from '../../../shell/controls/card.tsx';
 import { useTaskTitleLabel } from '../../../study/exam/task/task-titles.ts';
 import { Exhibit } from '../../../study/questions/exhibit/exhibit.tsx';
 import { QuestionStem } from '../../../study/questions/question-stem.tsx';
+import { formatPercentage } from '../../trainee/activity-text.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 
-/** Rounds first, because `formatPercent` truncates. */
-const formatShare = (count: number, of: number) => formatPercent(Math.round((100 * count) / of) / 100, 0);
+const formatShare = (count: number, of: number) => formatPercentage((100 * count) / of);
 
 /** Each candidate draws different questions, so a share alone would rank one that was asked only once first. */
 const sortByMisses = (questions: readonly QuestionStatistics[]) =>

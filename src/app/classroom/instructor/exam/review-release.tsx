@@ -4,14 +4,29 @@ import type { ExamSessionOverview } from '#exam';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 
-/** A button that lets candidates review their answers before the exam session closes. */
-export function ReleaseAnswerReviewButton({
-  overview,
-  onRelease,
-}: {
+interface ReviewStatusProps {
   readonly overview: ExamSessionOverview;
   readonly onRelease: () => void;
-}) {
+}
+
+/** Explains why the answer review is withheld, and offers to release it if that is the instructor's choice. */
+export function ReviewStatus({ overview, onRelease }: ReviewStatusProps) {
+  const { t } = useTranslation(['exam-session', 'assessment']);
+  const { facts, isReviewHeld, isReviewReleased, sharedWith } = overview;
+  if (facts.exam.assessment === 'pretest')
+    return <p className="class-quiet">{t('assessment:class.reviewHeld')}</p>;
+  const papers = [...new Set(sharedWith.map((title) => title ?? t('shared.foreign')))].join('; ');
+  return (
+    <>
+      {isReviewHeld && isReviewReleased && <p className="class-quiet">{t('review.released')}</p>}
+      {isReviewHeld && !isReviewReleased && <ReleaseButton overview={overview} onRelease={onRelease} />}
+      {papers !== '' && <p className="class-quiet">{t('shared.instructor', { papers })}</p>}
+    </>
+  );
+}
+
+/** A button that lets candidates review their answers before the exam session closes. */
+function ReleaseButton({ overview, onRelease }: ReviewStatusProps) {
   const { t } = useTranslation(['class', 'exam-session']);
   const [isConfirming, setConfirming] = useState(false);
   const unfinished = overview.candidates.filter((candidate) => !candidate.now.isOver).length;

@@ -7,14 +7,17 @@ import {
   type TraineeImpact,
 } from '#classroom';
 import { formatDecimal, formatPercentage, withNames } from '../../trainee/activity-text.ts';
+import { LateWorkButtons } from '../exam/late-work-buttons.tsx';
+import type { SendChange } from '../instructor-api.ts';
 import '../../trainee/grading.css';
 
 const isWaiting = ({ interruptions }: TraineeImpact): boolean =>
   interruptions.some((one) => one.isOnlyWaiting);
 
 /** Lists the trainees whom a change affects, with their interrupted work and their old and new grades. */
-export function ImpactTable({ impact: { activities, trainees } }: { readonly impact: ChangeImpact }) {
-  const { t, i18n } = useTranslation(['courses', 'class']);
+export function ImpactTable(props: { readonly impact: ChangeImpact; readonly send: SendChange }) {
+  const { activities, trainees } = props.impact;
+  const { t, i18n } = useTranslation(['courses', 'class', 'grading']);
   const { compare } = new Intl.Collator(i18n.language, { numeric: true });
   const names = new Map(withNames(activities).map(({ id, name }) => [id, name]));
   const hasTotals = trainees.some(({ total }) => total.from !== total.to);
@@ -41,7 +44,7 @@ export function ImpactTable({ impact: { activities, trainees } }: { readonly imp
         <tbody>
           {trainees
             .toSorted((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)) || compare(a.name, b.name))
-            .map(({ id, name, total, grades, interruptions }) => (
+            .map(({ id, name, total, grades, interruptions, lateWork = [] }) => (
               <tr key={id}>
                 <th scope="row">
                   {name}
@@ -50,6 +53,12 @@ export function ImpactTable({ impact: { activities, trainees } }: { readonly imp
                       {work.isOnlyWaiting && <strong>{t('class:closing.onlyWaiting')} </strong>}
                       {describe(work)}
                     </small>
+                  ))}
+                  {lateWork.map(({ activity, seat }) => (
+                    <div key={seat}>
+                      <small>{t('grading:late.inActivity', { name: names.get(activity) ?? '' })}</small>
+                      <LateWorkButtons seat={seat} name={name} send={props.send} />
+                    </div>
                   ))}
                   {grades.map(({ activity, from, to }) => (
                     <small key={activity}>

@@ -7,7 +7,7 @@ import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, DialogBody, ModalDialog } from '../../../shell/controls/dialog.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useChanges, useInstructorApi } from '../instructor-api.ts';
 import { extendWaitingRuns, listWaitingRuns } from './finish-waiting.ts';
 import { ImpactTable } from './impact-table.tsx';
 
@@ -58,6 +58,7 @@ function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question
   // The ID keeps an earlier question's result from being shown.
   const query = useApiQuery([call.url, useId()], () => api(call), POLL_MS);
   const { data, problem } = query;
+  const [send, decisionFailure] = useChanges(query.refresh);
   const count = data?.trainees.length;
   // Once there has been something to decide, only the instructor can confirm.
   const [isAsking, setAsking] = useState(alwaysAsks);
@@ -81,12 +82,12 @@ function ImpactDialog({ classId, change, alwaysAsks = false, answer, ...question
     setExtending(failure);
     if (failure === null) answer(true);
   };
-  const table = data !== undefined && count !== 0 && <ImpactTable impact={data} />;
+  const table = data !== undefined && count !== 0 && <ImpactTable impact={data} send={send} />;
   return (
     <ModalDialog title={question.title} size="wide" onClose={() => isBusy || answer(false)}>
       <DialogBody isTextOnly>
         {typeof question.note === 'string' ? <p className="app-text">{question.note}</p> : question.note}
-        <ApiErrorNotice problem={(isBusy ? null : extending) ?? problem} />
+        <ApiErrorNotice problem={(isBusy ? null : extending) ?? decisionFailure ?? problem} />
         <p role="status">
           <strong>
             {count === undefined

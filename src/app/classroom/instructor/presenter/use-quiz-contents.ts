@@ -24,6 +24,7 @@ export function useQuizContents(
   const index = activities.findIndex((one) => one.id === id);
   const isReviewHeld =
     overview.data.isReviewHeld ||
+    overview.data.sharedWith.length > 0 ||
     rows.some(({ cells: { [index]: cell } }) =>
       (cell?.sittings ?? [cell]).some((one) => one?.exam === 'running'),
     );
