@@ -151,8 +151,6 @@ export const classSettingsSchema = readonlyObject({
   quiz: z.exactOptional(unchecked<QuizSelection>()),
   /** When the class expires, in wall-clock ms, unless it is an exam session or has the default retention. */
   keptUntil: z.exactOptional(z.number()),
-  /** When the owner was first warned that the class is about to be deleted, in wall-clock ms. */
-  warnedAt: z.optional(z.number()),
 });
 export type ClassSettings = z.infer<typeof classSettingsSchema>;
 

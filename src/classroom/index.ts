@@ -35,6 +35,7 @@ export {
   type ClassSettings,
   type CourseSettings,
   classRecordSchema,
+  classSettingsSchema,
   DEFAULT_LAB_OPTIONS,
   DEFAULT_WEIGHT,
   type GradingPolicy,
@@ -225,9 +226,9 @@ export {
   seatSelectionSchema,
 } from './requests.ts';
 export {
-  getDeletionTime,
   getExpiryTime,
-  getLatestDeletionTime,
+  getOpenEndTime,
+  isExpired,
   isExpiring,
   MAX_RETENTION_DAYS,
   omitActivities,

@@ -4,12 +4,9 @@ import type { ClassRecord } from './class-record.ts';
 
 export const MAX_RETENTION_DAYS = 3650;
 const DEFAULT_RETENTION_MS = 30 * DAY_MS;
-/** How long before the expiration date the owner is warned. */
+/** How long before the expiration date the owner is warned, if the server deletes what has expired. */
 const WARNING_PERIOD_MS = 14 * DAY_MS;
-/** How long the owner has to react to the warning. */
-const NOTICE_MS = 7 * DAY_MS;
-/** How long expired data is kept for an owner who does not sign in and therefore cannot be warned. */
-const MAX_POSTPONEMENT_MS = 90 * DAY_MS;
+const OPEN_END_MS = 90 * DAY_MS;
 
 export const retentionDaysSchema = z.int().check(z.minimum(1), z.maximum(MAX_RETENTION_DAYS));
 /** Validates a request to keep a class for a number of days from now. */
@@ -22,15 +19,12 @@ export const getExpiryTime = ({ created, settings }: ClassRecord): number =>
 export const isExpiring = (record: ClassRecord, now: number): boolean =>
   getExpiryTime(record) - now < WARNING_PERIOD_MS;
 
-/** Returns the wall-clock time by which a class is deleted even if its owner is never warned. */
-export const getLatestDeletionTime = (expiryTime: number): number => expiryTime + MAX_POSTPONEMENT_MS;
+/** Whether a class is due for deletion. */
+export const isExpired = (record: ClassRecord, now: number): boolean => getExpiryTime(record) < now;
 
-/** Returns the wall-clock time at which a class is deleted, which is postponed until its owner has had notice. */
-export function getDeletionTime(record: ClassRecord): number {
-  const expiry = getExpiryTime(record);
-  const endOfNotice = (record.settings.warnedAt ?? Number.POSITIVE_INFINITY) + NOTICE_MS;
-  return Math.min(Math.max(expiry, endOfNotice), getLatestDeletionTime(expiry));
-}
+/** Returns the closing time of a course's quiz or exam that has no due date. An expired course can still be taught. */
+export const getOpenEndTime = (expiryTime: number, now: number): number =>
+  Math.max(expiryTime, now) + OPEN_END_MS;
 
 /** Omits the activities of courses, which are listed, kept and deleted with their course. */
 export function omitActivities(classes: readonly ClassRecord[]): readonly ClassRecord[] {

@@ -8,6 +8,7 @@ import type { CliInvocation } from './run-command.ts';
 const withStorageOptions = (command: Command): Command =>
   command
     .option('--data <folder>', 'data folder (default: .cluster-room in your home folder)')
+    .addOption(new Option('--default-data <folder>', "the launcher's data folder").hideHelp())
     .option(
       '--postgres <url>',
       'URL of a PostgreSQL database that servers can share (postgres://user:password@host/database)',
@@ -49,6 +50,7 @@ export function createClassCliCommand(invocation: CliInvocation): Command {
         .choices(['error', 'warn', 'info'])
         .default('warn'),
     )
+    .option('--delete-expired', 'delete courses, classes and exam sessions as soon as they expire')
     .option('--no-open', 'do not open the browser')
     .action(async (options: ClassCommandOptions) => {
       const { serveClass } = await import('./class.ts');
@@ -66,9 +68,11 @@ function addMaintenanceCommands(parent: Command, invocation: CliInvocation): voi
     .action(async (file: string, options: StorageOptions) => {
       invocation.exitCode = await (await tasks()).runBackupCommand(file, options, invocation.output);
     });
-  withStorageOptions(parent.command('restore <file>'))
-    .description('restore a backup into a new data folder or an empty PostgreSQL database')
-    .action(async (file: string, options: StorageOptions) => {
+  withStorageOptions(parent.command('restore [file]'))
+    .description(
+      'replace a damaged database with the newest snapshot, or restore a backup into a new or damaged one',
+    )
+    .action(async (file: string | undefined, options: StorageOptions) => {
       invocation.exitCode = await (await tasks()).runRestoreCommand(file, options, invocation.output);
     });
   withStorageOptions(parent.command('reset-password'))

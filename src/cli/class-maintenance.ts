@@ -2,19 +2,31 @@ import { isClutter } from '#courseware';
 import {
   ADMINISTRATOR,
   ClassStore,
+  chooseSnapshot,
   createBackup,
   type Database,
   DiskFullError,
   InstructorAccounts,
-  restoreBackup,
+  replaceDatabase,
+  setFilesAside,
+  validateBackup,
 } from '#server';
-import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
+import {
+  type Access,
+  dataFolderOf,
+  formatTime,
+  openDatabaseAndRun,
+  openStore,
+  reportStorageError,
+  type StorageOptions,
+  snapshotsOf,
+} from './class-storage.ts';
 import { exitCodes, type Output } from './output.ts';
 
 /** Runs a task, prints its message and closes the database. */
 function runTask(
   options: StorageOptions,
-  access: 'exclusive' | 'shared',
+  access: Access,
   output: Output,
   task: (database: Database) => Promise<string>,
 ): Promise<number> {
@@ -34,16 +46,44 @@ export const runBackupCommand = (file: string, options: StorageOptions, output: 
     return `The backup was saved to ${file}. Store the file securely because it contains personal data and signing keys.`;
   });
 
-export const runRestoreCommand = (file: string, options: StorageOptions, output: Output): Promise<number> =>
-  runTask(options, 'exclusive', output, async (database) => {
-    await restoreBackup(database, dataFolderOf(options), file);
-    const classes = await (await ClassStore.open(database)).classes();
-    return `The backup was restored. Total number of classes and exam sessions: ${classes.length}. Sign in with the password that was valid when the backup was created.`;
-  });
+/** Returns the file to restore and a description of it. No data is touched until the file is known to be usable. */
+async function chooseSource(file: string | undefined, options: StorageOptions, output: Output) {
+  if (file !== undefined) {
+    await validateBackup(file, dataFolderOf(options));
+    return { path: file, name: 'The backup' };
+  }
+  const { path, takenAt, skipped } = await chooseSnapshot(snapshotsOf(options).folder);
+  for (const problem of skipped) output.error(`Warning: ${problem}`);
+  return { path, name: `The snapshot of ${formatTime(takenAt)}` };
+}
+
+/** Restores a backup or, without a file, the newest snapshot. */
+export async function runRestoreCommand(
+  file: string | undefined,
+  options: StorageOptions,
+  output: Output,
+): Promise<number> {
+  const snapshots = snapshotsOf(options);
+  let aside: string | null = null;
+  const setDamagedFilesAside = () => {
+    aside = setFilesAside(snapshots.folder);
+  };
+  try {
+    const { path, name } = await chooseSource(file, options, output);
+    return await runTask(options, { setDamagedFilesAside }, output, async (database) => {
+      aside = (await replaceDatabase(database, snapshots, path, file === undefined)) ?? aside;
+      const classes = await (await ClassStore.open(database)).classes();
+      const note = aside === null ? '' : `\nThe damaged data has been set aside in ${aside}`;
+      return `${name} was restored. Total number of classes and exam sessions: ${classes.length}. Start the server, and sign in with the password that was valid at that time.${note}`;
+    });
+  } catch (error) {
+    return reportStorageError(error, options, output);
+  }
+}
 
 export const runResetPasswordCommand = (options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
-    await ClassStore.open(database);
+    await openStore(database, options);
     const password = await new InstructorAccounts(database).setPassword(ADMINISTRATOR);
     return `New instructor password: ${password}\nSign in as admin. The administrator's other sessions have ended.`;
   });

@@ -7,7 +7,6 @@ import { listBuiltInLevelIds, loadBuiltInLevelOrTask, type UsageError } from '#c
 import type { CompiledLevel } from '#levels';
 import {
   type ClassServer,
-  ClassStore,
   createClassServer,
   type HttpOptions,
   isDataFolderLocked,
@@ -15,7 +14,14 @@ import {
   StallMonitor,
   VerifierProcess,
 } from '#server';
-import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
+import { createServerLog, type ServerLog } from './class-log.ts';
+import {
+  dataFolderOf,
+  openDatabaseAndRun,
+  openStore,
+  type StorageOptions,
+  snapshotsOf,
+} from './class-storage.ts';
 import { createCustomLevelSource } from './custom-level-source.ts';
 import { createExamSource } from './exam-source.ts';
 import { createClassroomStaticHandler } from './game-server.ts';
@@ -41,6 +47,7 @@ export interface ClassCommandOptions extends StorageOptions, Pick<HttpOptions, '
   readonly port: number;
   readonly host?: string;
   readonly open: boolean;
+  readonly deleteExpired?: boolean;
 }
 
 /** Returns the URLs at which other computers can reach this server. */
@@ -88,21 +95,22 @@ async function listen({ app }: ClassServer, port: number, host: string): Promise
 }
 
 /** Finishes pending writes and closes the database when the process is asked to stop. */
-function closeOnSignals(server: ClassServer): void {
+function closeOnSignals(server: ClassServer, log: ServerLog): void {
   let isClosing = false;
+  const exit = (code: number) => log.close().then(() => process.exit(code));
   const fail = (error: unknown) => {
     server.app.log.error(
       { err: error },
       'The server did not shut down cleanly. Committed data will be recovered at the next startup.',
     );
-    process.exit(1);
+    void exit(1);
   };
   // `npx` forwards Ctrl+C, so the same signal can arrive twice.
   const close = () => {
     if (isClosing) return;
     isClosing = true;
     setTimeout(() => fail(new Error('Timed out')), SHUTDOWN_TIMEOUT_MS);
-    server.close().then(() => process.exit(), fail);
+    server.close().then(() => exit(0), fail);
   };
   for (const signal of STOP_SIGNALS) process.on(signal, close);
 }
@@ -134,7 +142,7 @@ async function isAlreadyRunning(folder: string, host: string, port: number): Pro
 
 /** Starts the class server, which runs until it is interrupted. Returns the exit code. */
 export async function serveClass(options: ClassCommandOptions, output: Output): Promise<number> {
-  const { port, host = ALL_INTERFACES, trustProxy, logLevel } = options;
+  const { port, host = ALL_INTERFACES, trustProxy, logLevel, deleteExpired } = options;
   const folder = dataFolderOf(options);
   const instructorPage = toInstructorUrl(host, port);
   // A second double-click opens the page again. A service, which opens no browser, must fail instead.
@@ -146,10 +154,17 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
   return openDatabaseAndRun(options, 'exclusive', output, async (database) => {
     const lti = readLtiFile(folder, output);
     if (!lti.ok) return database.close().then(() => lti.error);
-    const custom = createCustomLevelSource(folder, output);
+    const log = createServerLog();
+    // Errors in custom content are reported while a request is waiting.
+    const report = (text: string) => log.write(`${text}\n`);
+    const background: Output = { line: report, error: report };
+    const custom = createCustomLevelSource(folder, background);
     const load = (id: string) => (custom.ids().includes(id) ? custom.load(id) : loadBuiltInLevel(id));
+    const snapshots = snapshotsOf(options);
     const server = await createClassServer({
-      store: await ClassStore.open(database),
+      store: await openStore(database, options),
+      snapshots,
+      deleteExpired,
       // The extension is .ts in the sources and .js in the package.
       verifier: new VerifierProcess(
         fileURLToPath(new URL(`./verifier${extname(import.meta.url)}`, import.meta.url)),
@@ -157,11 +172,12 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
       stalls: new StallMonitor(),
       serveFile: createClassroomStaticHandler(),
       levels: { ids: custom.ids, load },
-      exams: createExamSource(folder, (id) => loadBuiltInLevelOrTask(id) ?? custom.load(id), output),
+      exams: createExamSource(folder, (id) => loadBuiltInLevelOrTask(id) ?? custom.load(id), background),
       createScormPackage: createScormPackager(),
       lti: lti.value && { settings: lti.value, loadLevel: load },
       trustProxy,
       logLevel,
+      logStream: log,
     });
     const problem = await listen(server, port, host);
     if (problem !== null) {
@@ -169,13 +185,14 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
       if (server.password !== '') output.line(signInText(server));
       return reportUsageError(output, problem);
     }
-    closeOnSignals(server);
+    closeOnSignals(server, log);
     if (typeof trustProxy === 'number' && trustProxy > 0) output.error(PROXY_COUNT_WARNING);
     const addresses = listServerUrls(host, port);
     output.line(`For trainees:    ${addresses.join('  or  ')}
 For instructors: ${instructorPage}
 ${signInText(server)}${lti.value === null ? '' : ltiStartupText(lti.value)}
 Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Keep this window open. Press Ctrl+C to stop the server.`);
+    if (server.damage !== null) output.error(snapshots.describeDamage(server.damage));
     if (hasPrompt()) void offerPasswordReset(process.stdin, options, output);
     if (options.open) await openBrowser(instructorPage);
     return exitCodes.ok;

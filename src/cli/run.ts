@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander';
 import { createClassCliCommand } from './class-command.ts';
+import { withLauncherDefaults } from './class-launcher.ts';
 import { parsePort } from './option-parsers.ts';
 import type { Output } from './output.ts';
 import { type CliInvocation, runCliCommand } from './run-command.ts';
@@ -38,7 +39,7 @@ export function createRootCliCommand(invocation: CliInvocation): Command {
 
 /** Runs `cluster-room` and returns the exit code. A server keeps running afterward. */
 export const runClusterRoomCli = (args: readonly string[], output: Output): Promise<number> =>
-  runCliCommand(createRootCliCommand, args, output);
+  runCliCommand(createRootCliCommand, withLauncherDefaults(args), output);
 
 /** Runs `npm run sim` and returns the exit code. */
 export const runSimCli = (args: readonly string[], output: Output): Promise<number> =>

@@ -7,7 +7,7 @@ import type {
   QuizSelection,
 } from '#classroom';
 
-type CommonFields = Pick<ClassSettings, 'title' | 'owner' | 'keptUntil' | 'warnedAt'>;
+type CommonFields = Pick<ClassSettings, 'title' | 'owner' | 'keptUntil'>;
 
 interface ActivityFields extends CommonFields, Pick<ClassSettings, 'parent' | 'seeds'> {
   /** The title of the level, quiz or exam, by language. */

@@ -10,6 +10,7 @@ import { InstructorAccounts } from './accounts/instructor-accounts.ts';
 import { addRoute } from './add-route.ts';
 import { addArchiveRoutes } from './archive/archive-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
+import { type SnapshotOptions, SnapshotService } from './backup/snapshot-service.ts';
 import { addCommandRoutes } from './command-routes.ts';
 import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
 import { CourseService } from './course/course-service.ts';
@@ -35,11 +36,14 @@ import { addLevelRoutes } from './level-routes.ts';
 import { addGradeDeliveryRoutes } from './lti/delivery-routes.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
+import { deleteExpiredClasses } from './retention.ts';
 import { addRetentionRoutes } from './retention-routes.ts';
 import { addTraineeSeatRoutes } from './seat-routes.ts';
 import type { ServerServices } from './services.ts';
 import type { StallMonitor } from './stall-monitor.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { DetachedRows } from './store/detached-rows.ts';
+import type { DatabaseDamagedError } from './store/storage-error.ts';
 import { addLineupRoutes } from './team/lineup-routes.ts';
 import { addTeamRoutes } from './team/team-routes.ts';
 import { AttemptAnalyzer } from './verifier/attempt-analyzer.ts';
@@ -60,6 +64,10 @@ export interface ClassServerOptions extends HttpOptions {
   readonly stalls?: Pick<StallMonitor, 'getDelay'>;
   /** How long a request waits for designs and years before it reports their results as pending. */
   readonly verificationWaitMs?: number;
+  /** Absent if the server has no data folder. */
+  readonly snapshots?: SnapshotOptions;
+  /** Deletes courses, classes and exam sessions when they expire. By default, only a person deletes them. */
+  readonly deleteExpired?: boolean | undefined;
   /** Enables LTI launches from the configured platforms. */
   readonly lti?: LtiOptions | null;
 }
@@ -68,6 +76,8 @@ export interface ClassServer {
   readonly app: FastifyInstance;
   /** The administrator's password, if it was generated or first hashed at this startup. Otherwise empty. */
   readonly password: string;
+  /** The damage that was found at startup. The undamaged classes keep working. */
+  readonly damage: DatabaseDamagedError | null;
   close(): Promise<void>;
 }
 
@@ -78,7 +88,8 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   const { store, verifier, serveFile, lti } = options;
   const app = createHttpApp(options);
   const services = await createServices(options, app.log);
-  const { accounts, attempts } = services;
+  const { accounts, attempts, snapshots } = services;
+  app.addHook('onError', async (_request, _reply, error) => snapshots.report(error));
   app.setNotFoundHandler((request, reply) => {
     reply.hijack();
     serveFile(request.raw, reply.raw);
@@ -101,11 +112,13 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     else socket.destroy();
   });
 
-  const cleaning = await startCleanup(app, services);
+  await snapshots.start();
+  const cleaning = await startCleanup(app, services, options);
 
   return {
     app,
     password,
+    damage: await snapshots.findDamage(),
     async close() {
       clearInterval(cleaning);
       sockets.close();
@@ -116,6 +129,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       await attempts.close();
       await services.analyzer.close();
       await verifier.close();
+      await snapshots.close();
       await store.database.close();
     },
   };
@@ -128,6 +142,7 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
   const signingKey = await loadSigningKey(store);
   return {
     store,
+    snapshots: new SnapshotService(store.database, log, options.snapshots),
     attempts,
     analyzer: new AttemptAnalyzer(store, verifier.createBackgroundProcess(), log),
     exams,
@@ -149,8 +164,11 @@ async function addApiRoutes(
 ): Promise<void> {
   const { store, accounts, exams, examSource, grader, signingKey: key } = services;
   const passwordGuesses = new GuessRateLimiter();
-  addRoute(app, publicRoutes.getAbout, async () => ({ classServer: 1 }));
-  addHealthRoute(app, store.database);
+  addRoute(app, publicRoutes.getAbout, async () => ({
+    classServer: 1,
+    deletesExpired: options.deleteExpired === true,
+  }));
+  addHealthRoute(app, services);
   addSignInRoutes(app, accounts, passwordGuesses);
   addTraineeSeatRoutes(app, services);
   addTeamRoutes(app, services);
@@ -179,14 +197,25 @@ async function addApiRoutes(
   });
 }
 
-/** Deletes expired data now and then periodically. Returns the timer. */
-async function startCleanup({ log }: FastifyInstance, { store, attempts, analyzer }: ServerServices) {
+/** Completes interrupted tasks and renews the snapshot, now and then periodically. Returns the timer. */
+async function startCleanup(
+  { log }: FastifyInstance,
+  { store, attempts, analyzer, snapshots }: ServerServices,
+  { deleteExpired }: ClassServerOptions,
+) {
   const cleanUp = async () => {
     attempts.evictIdle();
     analyzer.evictIdle();
-    await store
-      .removeOldClasses(Date.now())
-      .catch((error: unknown) => log.error({ err: error }, 'Expired classes could not be deleted'));
+    const renewing = snapshots.renewIfDue();
+    try {
+      await DetachedRows.cleanUp(store.database);
+      if (!deleteExpired) return;
+      // The snapshot is the way back from a wrong clock, and a damaged course hides which activities are its own.
+      await renewing;
+      if ((await snapshots.findDamage()) === null) await deleteExpiredClasses(store, log, Date.now());
+    } catch (error) {
+      log.error({ err: error }, 'The periodic cleanup failed');
+    }
   };
   await cleanUp();
   return setInterval(() => void cleanUp(), CLEANUP_INTERVAL_MS);

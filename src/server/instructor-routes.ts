@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
 import { classRoutes, deskRoutes, labRoutes } from '#api';
 import { getRunSeed, OWN_DESIGN, type Round } from '#classroom';
@@ -7,8 +6,7 @@ import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
 import { addRoute } from './add-route.ts';
 import { toClassRecord, toSeatRecord } from './class-format.ts';
-import { hasParentCourse, isLabSeat, listClassIds, type SeatIn } from './class-kinds.ts';
-import { disconnectClass } from './course/activity-seats.ts';
+import { hasParentCourse, isLabSeat, type SeatIn } from './class-kinds.ts';
 import { markDueReports } from './course/report-deadline.ts';
 import { draftRequestedLab } from './draft-level.ts';
 import { getAuthorship } from './history/authorship.ts';
@@ -16,6 +14,7 @@ import { findCourseOf } from './history/history-store.ts';
 import { removeActivity } from './history/remove.ts';
 import { deriveClassId, getOrCreateClass } from './new-class.ts';
 import { HttpError } from './requests.ts';
+import { deleteClass } from './retention.ts';
 import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { readSeatLevel } from './store/seat-levels.ts';
@@ -23,9 +22,6 @@ import { findTeammates } from './team/team-seats.ts';
 
 /** How long the live overview waits for verification, so that one slow run does not freeze the table. */
 const LIVE_WAIT_MS = 400;
-
-/** How long a request waits for a deleted class's rows to be erased. A large course can take minutes. */
-const DELETION_WAIT_MS = 3000;
 
 /** Adds the instructor's routes for managing classes. */
 export function addClassRoutes(app: FastifyInstance, services: ServerServices): void {
@@ -56,17 +52,12 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
     const found = await store.classBy('id', params.id);
     if (found === null) return {};
     const course = await findCourseOf(store, found);
-    if (course !== null && found.kind !== 'course') {
-      await removeActivity(store, course, found, await getAuthorship(services, instructor));
-      return {};
+    const author = await getAuthorship(services, instructor);
+    if (course !== null && found.kind !== 'course') await removeActivity(store, course, found, author);
+    else {
+      await deleteClass(store, app.log, found, author.by);
+      await services.snapshots.recheck();
     }
-    for (const id of listClassIds(found)) await disconnectClass(store, id);
-    const deleting = (await store.detachClass(params.id))
-      ?.discard()
-      .catch((error: unknown) =>
-        app.log.warn({ err: error }, 'The periodic cleanup will finish deleting a class'),
-      );
-    await Promise.race([deleting, sleep(DELETION_WAIT_MS, null, { ref: false })]);
     return {};
   });
 

@@ -1,5 +1,6 @@
 import type { InstructorAccounts } from './accounts/instructor-accounts.ts';
 import type { AttemptVerifier } from './attempt-verifier.ts';
+import type { SnapshotService } from './backup/snapshot-service.ts';
 import type { CourseService } from './course/course-service.ts';
 import type { ExamSource } from './exam/exam-content.ts';
 import type { ExamGrader } from './exam/exam-grader.ts';
@@ -13,6 +14,7 @@ import type { AttemptAnalyzer } from './verifier/attempt-analyzer.ts';
 /** The components that the server's routes share. */
 export interface ServerServices {
   readonly store: ClassStore;
+  readonly snapshots: SnapshotService;
   readonly accounts: InstructorAccounts;
   readonly attempts: AttemptVerifier;
   readonly analyzer: AttemptAnalyzer;

@@ -303,7 +303,7 @@ it('five clicks start the one-day plan for a trainee, and Teach has at most 25 c
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('a new instructor sees only their own course, is warned before it expires, and exports a large workbook', async () => {
+it('a new instructor sees only their own course, changes its retention, and exports a large workbook', async () => {
   const { browser, server } = fixture;
   const page = await signInAsInstructor(browser, server);
   await press(page, 'Add instructor');
@@ -325,15 +325,13 @@ it('a new instructor sees only their own course, is warned before it expires, an
   await type(page, 'User name', 'nina');
   await type(page, 'Password', password);
   await page.keyboard.press('Enter');
-  await page.getByText('“Clustering” and all its results will be deleted on').waitFor();
+  const expiry = await page.getByText(/Expires on/).textContent();
   expect(await page.getByRole('link', { name: /^Open: / }).count()).toBe(1);
   expect(await button(page, 'Add instructor').count()).toBe(0);
-  await expect.poll(async () => (await course.gradebook()).course.settings.warnedAt).toBeDefined();
-  await expectClean(page, 'expiry warning');
+  expect(await page.getByText('will be deleted on').count()).toBe(0);
   await page.route('**/class/trainer/classes/*/*', (route) => route.fulfill({ body: 'Not JSON' }));
-  await button(page, /^Download archive/)
-    .first()
-    .press('Enter');
+  await button(page, /^More/).press('Enter');
+  await page.getByRole('menuitem', { name: 'Download archive' }).press('Enter');
   await button(page, 'Try again').press('Enter');
   await page.getByRole('dialog', { name: 'The archive could not be created' }).waitFor();
   expect(await page.locator(':focus').textContent()).toBe('Try again');
@@ -344,8 +342,10 @@ it('a new instructor sees only their own course, is warned before it expires, an
   expect(
     unzipSync(archive['results.xlsx'] ?? new Uint8Array())['xl/worksheets/sheet1.xml']?.length,
   ).toBeGreaterThan(160_000);
-  await tabAndPress(button(page, /^Change retention/).first());
+  await tabAndPress(button(page, /^More/));
+  await page.getByRole('menuitem', { name: 'Change retention' }).press('Enter');
+  await page.getByText('They are kept until you delete them.').waitFor();
   await page.keyboard.press('Enter');
-  await page.getByText('will be deleted on').waitFor({ state: 'detached' });
+  await page.getByText(expiry ?? '').waitFor({ state: 'detached' });
   expect(pageProblems(page)).toEqual([]);
 });

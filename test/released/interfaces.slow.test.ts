@@ -11,9 +11,12 @@ const snapshots = recordedVersions.map((version) =>
 const qualify = (names: Names = {}): readonly string[] =>
   Object.entries(names).flatMap(([owner, members]) => members.map((member) => `${owner}: ${member}`));
 
+/** Undocumented routes that only the game's own pages called, and whose purpose is gone. */
+const RETIRED = ['/class/trainer/classes/*/warned: POST'];
+
 it.each(Object.keys(interfaceListers) as InterfaceKind[])('no released %s are removed', async (kind) => {
   const released = snapshots.flatMap((snapshot) => qualify(snapshot[kind]));
   const current = new Set(qualify(await interfaceListers[kind]()));
   expect(released).not.toEqual([]);
-  expect(released.filter((name) => !current.has(name))).toEqual([]);
+  expect(released.filter((name) => !current.has(name) && !RETIRED.includes(name))).toEqual([]);
 });

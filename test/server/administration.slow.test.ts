@@ -71,12 +71,12 @@ async function newStorage(kind: string): Promise<[string, string, ...string[]]> 
 it.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
   'after %s, a copy of classes.db is complete',
   async (signal) => {
-    const folder = newFolder({ 'classes.db': '' });
+    const folder = newFolder();
+    await openSqlite(join(folder, 'classes.db')).close();
     const { server, trainer: instructor } = await serve(['--data', folder]);
     const { pin } = await instructor.createClass();
-    expect(new Set(readdirSync(folder).map((name) => statSync(join(folder, name)).mode & 0o777))).toEqual(
-      new Set([0o600]),
-    );
+    const modes = readdirSync(folder).map((name) => statSync(join(folder, name)).mode & 0o077);
+    expect(new Set(modes)).toEqual(new Set([0]));
     expect(await server.kill(signal)).toBe(0);
     const copy = join(newFolder(), 'copy.db');
     copyFileSync(join(folder, 'classes.db'), copy);
@@ -117,7 +117,7 @@ it('reports storage problems in one line', async () => {
   const truncated = readFixture('10/classes.db').subarray(0, 200_000);
   for (const content of ['not a database, but long enough to look like one', truncated])
     expect(await tryToServe('--data', newFolder({ 'classes.db': content }))).toMatch(
-      /^1 The database .* is damaged.*$/,
+      /^1 The database is damaged\. The file .* is corrupt.*$/,
     );
   expect(await tryToServe('--data', join(newFolder({ file: '' }), 'file'))).toMatch(
     /^1 The data folder .* cannot be used.*$/,

@@ -43,7 +43,19 @@ export const classRoutes = {
   remove: route('DELETE', '/class/trainer/classes/:id'),
   setAdmission: route('POST', '/class/trainer/classes/:id/admission', { body: classLockRequestSchema }),
   setRetention: route('POST', '/class/trainer/classes/:id/retention', { body: retentionRequestSchema }),
-  markWarned: route('POST', '/class/trainer/classes/:id/warned'),
+  getDamage: route('GET', '/class/trainer/damage', {
+    response: readonlyObject({
+      damage: z.nullable(
+        readonlyObject({
+          /** Null if there is no good snapshot. Absent for the teachers of an LMS course. */
+          remedy: z.optional(z.nullable(readonlyObject({ command: z.string(), takenAt: z.number() }))),
+          /** The classes that cannot be read. Only the administrator receives them. */
+          classes: readonlyArray(readonlyObject({ pin: z.string() })),
+        }),
+      ),
+    }),
+  }),
+  removeDamaged: route('DELETE', '/class/trainer/damage/:pin'),
   getGradebook: route('GET', '/class/trainer/classes/:id/gradebook', { response: gradebookSchema }),
   getFindings: route('GET', '/class/trainer/classes/:id/findings', { response: classFindingsSchema }),
   previewImpact: route('POST', '/class/trainer/classes/:id/impact', {

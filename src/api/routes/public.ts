@@ -6,7 +6,9 @@ import { route } from '../route.ts';
 
 /** The routes that need no token. */
 export const publicRoutes = {
-  getAbout: route('GET', '/class/about', { response: readonlyObject({ classServer: z.number() }) }),
+  getAbout: route('GET', '/class/about', {
+    response: readonlyObject({ classServer: z.number(), deletesExpired: z.boolean() }),
+  }),
   getHealth: route('GET', '/class/health', { response: readonlyObject({ status: z.string() }) }),
   getSigningKey: route('GET', '/class/key', { response: readonlyObject({ key: z.string() }) }),
   getKeyHolds: route('GET', '/class/withheld', { response: keyHoldsSchema }),

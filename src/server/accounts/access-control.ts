@@ -51,6 +51,7 @@ function createGuards(accounts: InstructorAccounts, store: ClassStore): Readonly
       if (instructor !== ADMINISTRATOR) throw new HttpError(403, 'notAdministrator');
     },
     account: anyInstructor,
+    damage: anyInstructor,
     password: anyInstructor,
     catalog: anyInstructor,
     proofs: anyInstructor,

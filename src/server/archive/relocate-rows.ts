@@ -167,10 +167,10 @@ function chooseExpiry(root: AnyClass): number {
 /** Assigns a class to its new owner. An LMS course becomes a course that is joined by PIN. */
 function adopt(one: AnyClass, root: AnyClass, { ownership }: Destination): AnyClass {
   if (one.kind === 'course') {
-    const { owner: _owner, warnedAt: _warnedAt, isLms: _isLms, ...course } = one;
+    const { owner: _owner, isLms: _isLms, ...course } = one;
     return { ...course, ...ownership };
   }
-  const { owner: _owner, warnedAt: _warnedAt, parent: _parent, ...activity } = one;
+  const { owner: _owner, parent: _parent, ...activity } = one;
   if (root.kind !== 'course' || !root.isLms) return { ...activity, ...ownership };
   // The activities of an LMS course are always open.
   return { ...activity, ...ownership, grading: { ...one.grading, openedAt: one.created } };

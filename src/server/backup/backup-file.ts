@@ -9,6 +9,9 @@ import { StorageError } from '../store/storage-error.ts';
 /** The files and folders in the data folder that a backup includes. */
 export const BACKED_UP_PATH_PATTERN = /^(?:lti\.json|levels|exams|items)(?:\/|$)/i;
 
+/** Each chunk is compressed in another thread, during which the server handles requests. */
+const CHUNK_LENGTH = 64 * 1024;
+
 const isContentPath = (path: string) =>
   BACKED_UP_PATH_PATTERN.test(path) && !path.split(/[/\\]/).includes('..');
 
@@ -29,7 +32,14 @@ export async function writeBackupFile(file: string, records: AsyncIterable<Backu
   if (existsSync(file)) throw new StorageError(`${file} already exists. Choose a different file name.`);
   const partial = `${file}.${process.pid}.partial`;
   async function* lines() {
-    for await (const record of records) yield `${JSON.stringify(record)}\n`;
+    let chunk = '';
+    for await (const record of records) {
+      chunk += `${JSON.stringify(record)}\n`;
+      if (chunk.length < CHUNK_LENGTH) continue;
+      yield chunk;
+      chunk = '';
+    }
+    yield chunk;
   }
   try {
     await pipeline(

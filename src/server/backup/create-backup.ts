@@ -15,21 +15,26 @@ export const existingDataTables = async (database: Database): Promise<readonly (
  *
  * @param isExcluded decides by name which files and folders within the custom content to leave out
  */
-export async function createBackup(
+export function createBackup(
   database: Database,
   folder: string,
   file: string,
   isExcluded: (name: string) => boolean,
 ): Promise<void> {
+  return writeBackupFile(file, readBackupRecords(database, folder, isExcluded));
+}
+
+export async function* readBackupRecords(
+  database: Database,
+  folder: string,
+  isExcluded: (name: string) => boolean,
+): AsyncGenerator<BackupRecord> {
   const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION_NAME;
   const tables = (await existingDataTables(database)).map((table) => ({ table }));
-  async function* records(): AsyncGenerator<BackupRecord> {
-    yield withProductVersion({ format: 'cluster-room-backup', version: 1, schema } as const);
-    for await (const [table, row] of database.snapshot(tables)) yield { table, row };
-    for (const name of existsSync(folder) ? readdirSync(folder) : [])
-      if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name, isExcluded);
-  }
-  await writeBackupFile(file, records());
+  yield withProductVersion({ format: 'cluster-room-backup', version: 1, schema } as const);
+  for await (const [table, row] of database.snapshot(tables)) yield { table, row };
+  for (const name of existsSync(folder) ? readdirSync(folder) : [])
+    if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name, isExcluded);
 }
 
 function* filesAt(

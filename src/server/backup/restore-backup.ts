@@ -14,9 +14,13 @@ import { existingDataTables } from './create-backup.ts';
  */
 const COMMAND_NUMBER_GAP = 100_000;
 
-/** Restores a backup into an empty SQLite or PostgreSQL database and a data folder. Never overwrites data. */
-export async function restoreBackup(database: Database, folder: string, file: string): Promise<void> {
-  const schema = await validate(file, folder);
+/**
+ * Restores a backup into an empty SQLite or PostgreSQL database. Never overwrites data.
+ *
+ * @param folder the data folder that receives the custom content, or null to restore only the database
+ */
+export async function restoreBackup(database: Database, folder: string | null, file: string): Promise<void> {
+  const schema = await validateBackup(file, folder);
   await requireEmpty(database, schema);
   await migrate(database, Object.fromEntries(Object.entries(MIGRATIONS).filter(([name]) => name <= schema)));
   try {
@@ -24,7 +28,7 @@ export async function restoreBackup(database: Database, folder: string, file: st
       for await (const record of readBackupFile(file)) {
         if ('table' in record)
           await untyped(transaction).insertInto(record.table).values(record.row).execute();
-        if ('path' in record) writeContent(join(folder, record.path), record.base64);
+        if ('path' in record && folder !== null) writeContent(join(folder, record.path), record.base64);
       }
       await transaction
         .updateTable('classes')
@@ -40,13 +44,14 @@ export async function restoreBackup(database: Database, folder: string, file: st
 }
 
 /** Checks the whole backup, and that it would overwrite no file. Returns its schema version. */
-async function validate(file: string, folder: string): Promise<string> {
+export async function validateBackup(file: string, folder: string | null): Promise<string> {
   let schema: string | null = null;
   for await (const record of readBackupFile(file)) {
     if ('schema' in record) {
       schema = record.schema;
       requireKnownSchema(schema, 'backup');
     } else if ('path' in record) {
+      if (folder === null) continue;
       const path = join(folder, record.path);
       if (existsSync(path) && readFileSync(path, 'base64') !== record.base64)
         throw new StorageError(`${path} differs from the backup. Restore into a new --data folder.`);

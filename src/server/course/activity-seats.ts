@@ -63,8 +63,3 @@ export async function isUnused(store: ClassStore, activity: Activity): Promise<b
   if (kind === 'lab') return ![...(await store.states(id)).values()].some(hasStartedLab);
   return (await selectBegunExams(store.db, 'class', id).executeTakeFirst()) === undefined;
 }
-
-/** Tells all servers to close the connections to a class that is being deleted. */
-export async function disconnectClass(store: ClassStore, classId: string): Promise<void> {
-  for (const { id } of await store.seatsOf(classId)) await store.database.publish(`line ${id} removed`);
-}

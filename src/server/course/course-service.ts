@@ -3,7 +3,7 @@ import {
   type ActivityUpdate,
   type GradingRule,
   getCutoff,
-  getLatestDeletionTime,
+  getOpenEndTime,
   MAX_COURSE_ACTIVITIES,
   type NewCourseRequest,
   type PlannedActivity,
@@ -192,7 +192,7 @@ export class CourseService {
     });
     const minimum = Date.now() + LMS_RETENTION_AFTER_LAUNCH_MS;
     await updateCourse(this.store.db, id, ({ keptUntil }) =>
-      keptUntil < minimum ? { keptUntil: minimum, warnedAt: undefined } : {},
+      keptUntil < minimum ? { keptUntil: minimum } : {},
     );
     return this.get(id);
   }
@@ -220,11 +220,11 @@ export class CourseService {
     return found;
   }
 
-  /** Makes a quiz or exam close when the instructor closes it, when it is due or when its course is deleted. */
+  /** Makes a quiz or exam close when the instructor closes it, when it is due or long after its course expires. */
   async syncExamWindow(course: Course, id: string): Promise<void> {
     const { kind, parent, grading = {} } = await this.getActivity(course, id);
     if (kind === 'lab' || parent === undefined) return;
-    const ends = [grading.closedAt, grading.dueAt, getLatestDeletionTime(course.keptUntil)].filter(
+    const ends = [grading.closedAt, grading.dueAt, getOpenEndTime(course.keptUntil, Date.now())].filter(
       (time) => time !== undefined,
     );
     const until = Math.min(...ends);

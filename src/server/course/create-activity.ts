@@ -2,7 +2,7 @@ import {
   type ActivitySettings,
   canPlayInTeams,
   DEFAULT_LAB_OPTIONS,
-  getLatestDeletionTime,
+  getOpenEndTime,
   hasOwnDesigns,
   type InstructorCommandBody,
   type PlannedActivity,
@@ -102,7 +102,7 @@ function draftContent(
     if (lesson?.length) requireInjectableFaults(draft.definition);
     return { ...draft, commands: toCommands(planned) };
   }
-  const window = { from: exams.now(), until: getLatestDeletionTime(keptUntil), keptDays: 0 };
+  const window = { from: exams.now(), until: getOpenEndTime(keptUntil, exams.now()), keptDays: 0 };
   const request = { title, password: '', draw: 'own', ...window } as const;
   if ('exam' in planned)
     return draftExamSession(

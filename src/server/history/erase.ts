@@ -6,6 +6,7 @@ import { lockClass } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { inBatches, type Queries } from '../store/database.ts';
 import { DetachedRows } from '../store/detached-rows.ts';
+import { markErasure } from '../store/erasures.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import {
   deleteSeats,
@@ -34,12 +35,15 @@ export async function listStoredTrainees(db: Queries, classId: string): Promise<
 /**
  * Permanently deletes everything that a course or a standalone class stores about one trainee, including their
  * removed work and their history entries. The history records only that someone was erased.
+ *
+ * @param onErased called as soon as the deletion is committed
  */
 export async function eraseTrainee(
   store: ClassStore,
   root: AnyClass,
   trainee: string,
   author: Authorship,
+  onErased: () => void,
 ): Promise<void> {
   // The seats of an activity change their keys while it is being removed or restored.
   for (const { kind, activity } of await readHistory(store.db, root.id))
@@ -50,13 +54,18 @@ export async function eraseTrainee(
       throw new HttpError(404, 'noSeat');
     // The new entry comes first, so that the numbers of the deleted entries are never used again.
     await appendHistory(db, root.id, { kind: 'traineeErased', ...author });
+    await markErasure(db);
     return deleteTrainee(db, root, trainee);
   });
+  onErased();
   await disconnect(store, ids);
   for (const team of teams) await announceTeamChange(store, team);
   await setTimeout(LATE_UPLOAD_MS);
-  if (ids.length > 0) await store.db.transaction().execute((db) => deleteSeats(db, ids));
-  await store.database.checkpoint();
+  if (ids.length === 0) return;
+  await store.db.transaction().execute(async (db) => {
+    await deleteSeats(db, ids);
+    await markErasure(db);
+  });
 }
 
 /** Returns the IDs of the seats that were in use, and of the teams that have changed. */

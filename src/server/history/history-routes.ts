@@ -62,7 +62,9 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
 
   addRoute(app, historyRoutes.eraseTrainee, async ({ params, instructor }) => {
     const author = await getAuthorship(services, instructor);
-    await eraseTrainee(store, await getRoot(store, params.id), params.trainee, author);
+    const root = await getRoot(store, params.id);
+    const logErasure = () => app.log.warn({ class: root.id, by: author.by }, 'A trainee was erased');
+    await services.snapshots.erase(() => eraseTrainee(store, root, params.trainee, author, logErasure));
     return {};
   });
 
@@ -85,6 +87,9 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
 
   addRoute(app, historyRoutes.purge, async ({ params, instructor, readQuery }) => {
     const author = await getAuthorship(services, instructor);
-    return changeRemoval(params, readQuery().team, (historyId, n) => purge(store, historyId, n, author));
+    return changeRemoval(params, readQuery().team, async (historyId, n) => {
+      await purge(store, historyId, n, author);
+      app.log.warn({ class: historyId, entry: n, by: author.by }, 'Removed work was deleted permanently');
+    });
   });
 }

@@ -1,20 +1,18 @@
 import {
-  getDeletionTime,
   getLevelStorageKey,
   type InstructorCommand,
   type InstructorCommandBody,
   type LogAck,
   type LogEntry,
-  omitActivities,
   type ReportedDeskState,
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import type { RecordedRun } from '#session';
-import { toClassRecord } from '../class-format.ts';
-import { type Activity, type AnyClass, listClassIds, type SeatIn } from '../class-kinds.ts';
+import type { Activity, AnyClass, SeatIn } from '../class-kinds.ts';
 import { newId } from '../secrets.ts';
 import { AttemptResultStore } from './attempt-result-store.ts';
 import { type ClassRow, exists, fromClassRow, toSettingsColumn } from './class-rows.ts';
+import { hasValidSettings } from './damage.ts';
 import type { Database, Queries } from './database.ts';
 import { DetachedRows } from './detached-rows.ts';
 import { insertForSeat } from './insert-for-seat.ts';
@@ -95,9 +93,10 @@ export class ClassStore {
     return added !== undefined;
   }
 
+  /** Lists the classes, newest first. Damaged ones are omitted, so that they do not hide the others. */
   async classes(): Promise<readonly AnyClass[]> {
     const rows = await this.db.selectFrom('classes').selectAll().orderBy('created', 'desc').execute();
-    return rows.filter(({ id }) => !isRemovedKey(id)).map(fromClassRow);
+    return rows.filter((row) => !isRemovedKey(row.id) && hasValidSettings(row)).map(fromClassRow);
   }
 
   async classBy(column: 'id' | 'pin', value: string, db = this.db): Promise<AnyClass | null> {
@@ -118,15 +117,8 @@ export class ClassStore {
       .execute();
   }
 
-  /** Deletes a class and, if it is a course, its activities, including anything that was removed from them. */
-  async removeClass(id: string): Promise<void> {
-    await (await this.detachClass(id))?.discard();
-  }
-
-  /** The first step of `removeClass`, after which the class no longer exists. Returns its remaining rows. */
-  async detachClass(id: string): Promise<DetachedRows | null> {
-    const found = await this.classBy('id', id);
-    const ids = found === null ? [id] : listClassIds(found);
+  /** Deletes classes, and returns their remaining rows, which include anything that was removed from them. */
+  detachClasses(ids: readonly string[]): Promise<DetachedRows | null> {
     return this.db.transaction().execute(async (db) => {
       const withHistory = await db
         .selectFrom('history')
@@ -141,13 +133,7 @@ export class ClassStore {
     });
   }
 
-  /** Deletes the classes that are due for deletion, unused levels, and the rows of interrupted tasks. */
-  async removeOldClasses(now: number): Promise<void> {
-    await DetachedRows.cleanUp(this.database);
-    const records = (await this.classes()).map(toClassRecord);
-    const old = omitActivities(records).filter((one) => getDeletionTime(one) < now);
-    if (old.length === 0) return;
-    for (const { id } of old) await this.removeClass(id);
+  async removeUnusedLevels(): Promise<void> {
     // A removed activity needs its level when it is restored.
     const all = (await this.db.selectFrom('classes').selectAll().execute()).map(fromClassRow);
     const labs = all.filter((one) => one.kind === 'lab');

@@ -1,16 +1,36 @@
 import { accessSync, chmodSync, closeSync, constants, existsSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Database } from './database.ts';
-import { explainDiskError } from './disk-space.ts';
 import { openSqlite } from './sqlite.ts';
+import { explainSqliteError, requireIntact } from './sqlite-damage.ts';
 import { connectSqlite } from './sqlite-driver.ts';
-import { StorageError } from './storage-error.ts';
+import { DatabaseDamagedError, StorageError } from './storage-error.ts';
 
 /** Owner-only file and folder permissions. The database holds the signing keys and the trainees' names. */
 export const OWNER_ONLY_MODES = { file: 0o600, folder: 0o700 };
 
 const LOCK_FILE = 'server.lock';
 const LOCKED = /database is locked/;
+
+export const getDatabaseFile = (folder: string): string => join(folder, 'classes.db');
+
+interface DamageOptions {
+  /** The database has existed before, so a missing file is not a new installation. */
+  readonly wasUsed?: boolean;
+  /** Makes room for a restore. Without it, a damaged file is rejected. */
+  readonly setDamagedFilesAside?: () => void;
+}
+
+function checkFile(file: string, { wasUsed = false, setDamagedFilesAside }: DamageOptions): void {
+  const exists = existsSync(file);
+  if (exists) accessSync(file, constants.R_OK | constants.W_OK);
+  try {
+    if (exists || wasUsed) requireIntact(file, setDamagedFilesAside ? 'integrity_check' : 'quick_check');
+  } catch (error) {
+    if (!(error instanceof DatabaseDamagedError && setDamagedFilesAside)) throw error;
+    setDamagedFilesAside();
+  }
+}
 
 /**
  * Opens the SQLite database in a data folder. `exclusive` access creates it if necessary and keeps other
@@ -19,23 +39,24 @@ const LOCKED = /database is locked/;
 export async function openDataFolderDatabase(
   folder: string,
   access: 'exclusive' | 'shared',
+  options: DamageOptions = {},
 ): Promise<Database> {
-  const file = join(folder, 'classes.db');
+  const file = getDatabaseFile(folder);
   let unlock = () => {};
   try {
     if (access === 'exclusive') {
       mkdirSync(folder, { recursive: true, mode: OWNER_ONLY_MODES.folder });
       unlock = lockFolder(folder);
-      restrict(file);
-    } else accessSync(file, constants.R_OK | constants.W_OK);
+    }
+    checkFile(file, options);
+    if (access === 'exclusive') restrict(file);
+    else accessSync(file);
     const database = openSqlite(file);
-    const [check] = await database.all('pragma quick_check(1)');
-    if (check?.['quick_check'] !== 'ok') throw new Error('database disk image is malformed');
     return { ...database, close: () => database.close().finally(unlock) };
   } catch (error) {
     unlock();
-    const cause = explainDiskError(error as Error, file);
-    throw cause instanceof StorageError ? cause : new StorageError(explain(cause, folder, file));
+    const cause = explainSqliteError(error as Error, file);
+    throw cause instanceof StorageError ? cause : new StorageError(explain(cause, folder));
   }
 }
 
@@ -81,11 +102,9 @@ function restrict(file: string): void {
   }
 }
 
-function explain({ message, code, syscall }: NodeJS.ErrnoException, folder: string, file: string): string {
+function explain({ message, code, syscall }: NodeJS.ErrnoException, folder: string): string {
   if (LOCKED.test(message))
     return `Another class server is using ${folder}. Stop it, choose a different --data folder, or use --postgres to run several servers.`;
-  if (/not a database|malformed/.test(message))
-    return `The database ${file} is damaged. Restore a backup into a new folder with "cluster-room class restore FILE --data FOLDER".`;
   if (code === 'ENOENT' && syscall === 'access')
     return `There is no class database in ${folder}. Specify the server's --data folder or --postgres address.`;
   return `The data folder ${folder} cannot be used (${message}). Check its path and permissions, or choose a different --data folder.`;

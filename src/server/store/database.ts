@@ -33,8 +33,12 @@ export interface Database {
   isDiskFull(): Promise<boolean>;
   /** Throws a `DiskFullError` if the database is known to have less room than this. */
   requireSpace(bytes: number): Promise<void>;
-  /** Empties SQLite's write-ahead log, which holds copies of deleted rows, unless a backup is reading it. */
-  checkpoint(): Promise<void>;
+  /** Empties SQLite's write-ahead log, which holds copies of deleted rows. Returns false if a backup is reading it. */
+  checkpoint(): Promise<boolean>;
+  /** Throws a `DatabaseDamagedError` if SQLite's file is empty or missing, which its cache can hide. */
+  checkFile(): void;
+  /** Runs a task while no other server runs one. `signal` ends the wait. */
+  runExclusively<T>(task: () => Promise<T>, signal?: AbortSignal): Promise<T>;
   /** Streams the selected rows as of one point in time, without holding up any other query. */
   snapshot(selections: readonly RowSelection[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
   /** Splits a selection into conditions, so that a statement with one of them holds up no other query for long. */

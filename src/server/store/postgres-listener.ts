@@ -1,7 +1,14 @@
 import pg from 'pg';
+import type { Database } from './database.ts';
 
 export const CHANNEL = 'cluster_room';
 const RECONNECT_MS = 500;
+
+/** Counts the other processes that have opened a PostgreSQL database. Each has one listener. */
+export async function countOtherServers(database: Database): Promise<number> {
+  const listeners = 'select 1 from pg_stat_activity where datname = current_database() and query = $1';
+  return (await database.all(listeners, `listen ${CHANNEL}`)).length - 1;
+}
 
 /**
  * Listens for notifications on a dedicated connection, and reconnects until the returned function is called.

@@ -1,9 +1,15 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Kysely, PostgresDialect, type PostgresPoolClient, sql } from 'kysely';
 import pg from 'pg';
 import { batchCalls } from './batch-calls.ts';
 import type { Database, Queries, RowSelection, SqlRow, SqlValue } from './database.ts';
 import { CHANNEL, listen } from './postgres-listener.ts';
-import { DatabaseEncodingError, DatabaseUnavailableError, DiskFullError } from './storage-error.ts';
+import {
+  DatabaseDamagedError,
+  DatabaseEncodingError,
+  DatabaseUnavailableError,
+  DiskFullError,
+} from './storage-error.ts';
 
 const TIMEOUTS = {
   connectionTimeoutMillis: 10_000,
@@ -16,6 +22,10 @@ const TIMEOUTS = {
  */
 const UNAVAILABLE = /^(?:08|28|3D|53|57P)/;
 const DISK_FULL = '53100';
+/** Matches the SQLSTATE codes for corrupt data and a corrupt index. */
+const CORRUPT = /^XX00[12]$/;
+const TRY_LOCK = "select pg_try_advisory_lock(hashtext('cluster-room ' || current_schema())) as granted";
+const LOCK_RETRY_MS = 100;
 const UNTRANSLATABLE_CHARACTER = '22P05';
 /** Fills a new file of about 250 kB. A row in an existing table could still fit on a full disk. */
 const SPACE_PROBE = 'create temporary table space_probe on commit drop as select generate_series(1, 7000)';
@@ -57,7 +67,9 @@ export async function openPostgres(address: string): Promise<Database> {
       ),
     // PostgreSQL does not report its free space.
     requireSpace: async () => {},
-    checkpoint: async () => {},
+    checkpoint: async () => true,
+    checkFile() {},
+    runExclusively: (task, signal) => runExclusively(config, task, signal),
     snapshot: (selections) => snapshot(pool, queries, selections),
     // A long statement locks only the rows that it changes.
     async *split({ where = sql.lit(true) }) {
@@ -87,6 +99,8 @@ export async function findEncodingError(database: Database): Promise<DatabaseEnc
 
 function rethrow(error: NodeJS.ErrnoException): never {
   if (error.code === DISK_FULL) throw new DiskFullError('the PostgreSQL database');
+  if (CORRUPT.test(error.code ?? ''))
+    throw new DatabaseDamagedError(`PostgreSQL reports: ${error.message}.`, true);
   if (error.code === UNTRANSLATABLE_CHARACTER) throw new DatabaseEncodingError('a legacy encoding');
   if (error instanceof pg.DatabaseError && !UNAVAILABLE.test(error.code ?? '')) throw error;
   throw new DatabaseUnavailableError(
@@ -109,6 +123,20 @@ async function connect(pool: pg.Pool): Promise<PostgresPoolClient> {
     // Discarding the connection rolls its transaction back, whatever state it is in.
     release: () => client.release(hasFailed),
   };
+}
+
+/** The lock ends with its connection, and therefore also when the process is killed. */
+async function runExclusively<T>(config: pg.ClientConfig, task: () => Promise<T>, signal?: AbortSignal) {
+  const client = new pg.Client(config);
+  client.on('error', () => {});
+  try {
+    await client.connect().catch(rethrow);
+    while (!(await client.query(TRY_LOCK).catch(rethrow)).rows[0]?.granted)
+      await sleep(LOCK_RETRY_MS, null, { signal });
+    return await task();
+  } finally {
+    await client.end();
+  }
 }
 
 async function* snapshot(

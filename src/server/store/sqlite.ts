@@ -10,7 +10,8 @@ import {
 } from 'kysely';
 import { yieldIfBusy } from '../event-loop.ts';
 import { type Database, type Queries, type RowSelection, type SqlRow, untyped } from './database.ts';
-import { explainDiskError, isDiskFull, requireSpace } from './disk-space.ts';
+import { isDiskFull, requireSpace } from './disk-space.ts';
+import { explainSqliteError, requireContent } from './sqlite-damage.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 import { splitIntoRanges } from './sqlite-ranges.ts';
 
@@ -31,9 +32,10 @@ export function openSqlite(file: string): Database {
   // Waiting for a reader would block all writes, so the checkpoint gives up instead.
   const checkpoint = () =>
     queries.connection().execute(async (db) => {
-      const run = (pragma: string) => db.executeQuery(CompiledQuery.raw(`pragma ${pragma}`));
+      const run = (pragma: string) => db.executeQuery<SqlRow>(CompiledQuery.raw(`pragma ${pragma}`));
       await run('busy_timeout = 0');
-      await run('wal_checkpoint(truncate)').finally(() => run('busy_timeout = 5000'));
+      const { rows } = await run('wal_checkpoint(truncate)').finally(() => run('busy_timeout = 5000'));
+      return rows[0]?.['busy'] === 0;
     });
   const listeners = new Set<(message: string) => void>();
   return {
@@ -41,6 +43,11 @@ export function openSqlite(file: string): Database {
     schema: null,
     all,
     checkpoint,
+    checkFile() {
+      if (file !== IN_MEMORY) requireContent(file);
+    },
+    // The data folder's lock keeps other servers out.
+    runExclusively: (task) => task(),
     tables: async () =>
       (await all("select name from sqlite_master where type = 'table'")).map((row) => String(row['name'])),
     isDiskFull: async () => file !== IN_MEMORY && isDiskFull(file),
@@ -105,16 +112,18 @@ async function* readSnapshot(queries: Queries, selections: readonly RowSelection
 /** Adapts a connection to the interface that Kysely expects, and prepares each statement only once. */
 function withStatementCache(connection: SqliteConnection, file: string): SqliteDatabase {
   const prepared = new Map<string, SqliteStatement>();
-  const execute = <T>(values: readonly unknown[], method: (parameters: object) => T): T => {
+  const explainErrors = <T>(work: () => T): T => {
     try {
-      return method(Object.fromEntries(values.map((value, index) => [index + 1, value])));
+      return work();
     } catch (error) {
-      throw explainDiskError(error as Error, file);
+      throw explainSqliteError(error as Error, file);
     }
   };
+  const execute = <T>(values: readonly unknown[], method: (parameters: object) => T): T =>
+    explainErrors(() => method(Object.fromEntries(values.map((value, index) => [index + 1, value]))));
   return {
     prepare(text) {
-      const statement = prepared.get(text) ?? connection.prepare(text);
+      const statement = prepared.get(text) ?? explainErrors(() => connection.prepare(text));
       prepared.set(text, statement);
       const all = (values: readonly unknown[]) => execute(values, (parameters) => statement.all(parameters));
       return {

@@ -1,7 +1,7 @@
 /** A storage problem that an administrator can fix. The message is one line and includes the remedy. */
 export class StorageError extends Error {
   /** The code in an error response. The client has a localized message for each code. */
-  readonly code: 'failed' | 'diskFull' | 'databaseEncoding' = 'failed';
+  readonly code: 'failed' | 'diskFull' | 'databaseEncoding' | 'databaseDamaged' | 'erasurePending' = 'failed';
 }
 
 /** The database is temporarily unreachable. Fastify sends `statusCode`, which tells clients to retry. */
@@ -16,6 +16,26 @@ export class DiskFullError extends StorageError {
 
   constructor(database: string) {
     super(`The disk that holds ${database} is full. Free up space on that disk, and then try again.`);
+  }
+}
+
+/** Stored data cannot be read. The remedy depends on how the server was started, so the caller adds it. */
+export class DatabaseDamagedError extends StorageError {
+  override readonly code = 'databaseDamaged';
+  /** The damage is in the database's files, and not only in the content of a row. */
+  readonly isInStorage: boolean;
+
+  constructor(reason: string, isInStorage = false) {
+    super(`The database is damaged. ${reason}`);
+    this.isInStorage = isInStorage;
+  }
+}
+
+export class ErasurePendingError extends StorageError {
+  override readonly code = 'erasurePending';
+
+  constructor() {
+    super('A trainee was erased, but a copy remains in the data folder. The server will try again.');
   }
 }
 

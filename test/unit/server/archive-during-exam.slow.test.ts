@@ -126,11 +126,11 @@ describe.each([
     expect(await store.classes()).toEqual(classes);
 
     // The cleanup cannot tell the load from one that another server is running until its lease expires.
-    await store.removeOldClasses(Date.now());
+    await DetachedRows.cleanUp(store.database);
     expect(await countChunks()).toBeGreaterThan(0);
     vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 60_000 });
     onTestFinished(() => void vi.useRealTimers());
-    await store.removeOldClasses(Date.now());
+    await DetachedRows.cleanUp(store.database);
     expect(await countChunks()).toBe(0);
     expect((await nina.upload(archive.body)).isNew).toBe(true);
     expect(await countChunks()).toBe(archive.chunks);

@@ -13,7 +13,7 @@ import {
 import type { Command } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { DAY_MS } from '#kernel';
-import { ClassStore, createBackup, openPostgres, openSqlite, restoreBackup } from '#server';
+import { ClassStore, createBackup, openPostgres, openSqlite } from '#server';
 import { getDesignScores } from '#session';
 import { formatProductVersion } from '#version';
 import { readArchive } from '../../../src/app/classroom/instructor/retention/read-archive.ts';
@@ -22,6 +22,7 @@ import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts'
 import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { ARCHIVE_TABLES, type ArchiveRecords } from '../../../src/server/archive/archive-records.ts';
+import { restoreBackup } from '../../../src/server/backup/restore-backup.ts';
 import { updateCourse } from '../../../src/server/store/class-rows.ts';
 import type { SqlRow } from '../../../src/server/store/database.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';

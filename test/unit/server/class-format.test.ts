@@ -6,7 +6,6 @@ const common = {
   title: 'June',
   owner: 'nina',
   keptUntil: 9,
-  warnedAt: 8,
   seeds: 'own',
   clock: 'own',
 } as const;

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlannedQuiz } from '#classroom';
 import { gradeLab } from '#exam';
 import { DAY_MS } from '#kernel';
+import { deleteExpiredClasses } from '../../../src/server/retention.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
@@ -372,25 +373,9 @@ describe('deletion', () => {
   });
 
   it('keeps the labs as long as their course, beyond the 30 days of a class', async () => {
-    await server.store.removeOldClasses(Date.now() + 89 * DAY_MS);
+    await deleteExpiredClasses(server.store, server.app.log, Date.now() + 89 * DAY_MS);
     expect((await course.gradebook()).activities).toHaveLength(LEVELS.length);
-    await server.store.removeOldClasses(Date.now() + 181 * DAY_MS);
+    await deleteExpiredClasses(server.store, server.app.log, Date.now() + 91 * DAY_MS);
     expect(await countRows()).toBe(0);
-  });
-
-  it('deletes an expired course only seven days after its owner was warned', async () => {
-    const post = (action: string, body = {}) =>
-      server.trainer.request('POST', `trainer/classes/${course.record.id}/${action}`, body);
-    const existsOnDay = async (day: number) => {
-      await server.store.removeOldClasses(Date.now() + day * DAY_MS);
-      return (await countRows()) > 0;
-    };
-    // A warning that is reported before the warning period does not count.
-    await post('warned');
-    expect(await existsOnDay(91)).toBe(true);
-    await post('retention', { keptDays: 2 });
-    expect(await existsOnDay(60)).toBe(true);
-    await post('warned');
-    expect([await existsOnDay(6), await existsOnDay(8)]).toEqual([true, false]);
   });
 });

@@ -6,6 +6,7 @@ import { DAY_MS } from '#kernel';
 import { ClassStore, openPostgres } from '#server';
 import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
 import { describeChange } from '../../../src/app/classroom/instructor/history/history-text.ts';
+import { deleteExpiredClasses } from '../../../src/server/retention.ts';
 import { DetachedRows } from '../../../src/server/store/detached-rows.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Instructor } from '../../support/class/archive-client.ts';
@@ -260,7 +261,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     const withWork = await countRows();
     await remove(`courses/${course.record.id}/activities/${course.activities[LAB]}`);
     await server.trainer.createClass();
-    await server.store.removeOldClasses(Date.now() + 150 * DAY_MS);
+    await deleteExpiredClasses(server.store, server.app.log, Date.now() + 60 * DAY_MS);
     await act(1, 'restore');
     expect((await rowOf()).total).toBe(100);
     await removeWork(LAB);
@@ -268,7 +269,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect(await countRows()).toBeLessThan(withWork);
     expect([(await rowOf()).total, await act(2, 'restore')]).toEqual([100, '409 notRestorable']);
     await remove(`seats/${trainee}`);
-    for (const { id } of await server.store.classes()) await server.store.removeClass(id);
+    await deleteExpiredClasses(server.store, server.app.log, Number.POSITIVE_INFINITY);
     expect(await countRows()).toBe(0);
   });
 
@@ -293,7 +294,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     const kill = () => Promise.reject(new Error('The server was killed'));
     async function expireLeases() {
       vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 60_000 });
-      await server.store.removeOldClasses(Date.now()).finally(() => vi.useRealTimers());
+      await DetachedRows.cleanUp(server.store.database).finally(() => vi.useRealTimers());
     }
     beforeEach(async () => {
       await (await CourseTrainee.join(server.url, course.record.pin, 'Ben')).play(
@@ -331,7 +332,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     it('leaves no rows if its course is deleted in the meantime', async () => {
       const resume = interrupt(async () => {
         resume();
-        for (const { id } of await server.store.classes()) await server.store.removeClass(id);
+        await deleteExpiredClasses(server.store, server.app.log, Number.POSITIVE_INFINITY);
       });
       expect([await removeLab(), await countRows()]).toEqual(['ok', 0]);
     });

@@ -1,3 +1,4 @@
+import fastify from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LogEntry } from '#classroom';
 import type { ExamSessionSettings } from '#exam';
@@ -6,6 +7,7 @@ import { ClassStore, openPostgres, openSqlite, RegistrationStore } from '#server
 import type { ExamSessionContent } from '../../../src/server/exam/exam-content.ts';
 import { ExamStore } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
+import { deleteExpiredClasses } from '../../../src/server/retention.ts';
 import { toJson } from '../../../src/server/store/json.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { findFreePort } from '../../support/free-port.ts';
@@ -202,7 +204,7 @@ describe.each([
   );
 
   it.runIf(isAvailable)('deletes a class with all its data', async () => {
-    await store.removeClass('c1');
+    await (await store.detachClasses(['c1']))?.discard();
     expect(await store.classBy('id', 'c1')).toBeNull();
     expect(await new LtiStore(store.database).listPendingSeats()).toEqual([]);
     expect(await store.seatBy('id', 's1')).toBeNull();
@@ -219,18 +221,18 @@ describe.each([
   });
 
   it.runIf(isAvailable)(
-    'retains classes for 30 days and exam sessions until their certificates expire, if the owner was warned',
+    'retains classes for 30 days and exam sessions until their certificates expire',
     async () => {
       const day = 24 * 3_600_000;
-      const warnedAt = lab.created + 20 * day;
+      const { log } = fastify();
       const exam = { kind: 'exam', examId: 'e', resultsKeptUntil: lab.created + 100 * day } as const;
-      await store.addClass({ ...lab, warnedAt });
-      await store.addClass({ ...common, ...exam, id: 'c3', pin: '333333', warnedAt });
-      await store.removeOldClasses(lab.created + 29 * day);
+      await store.addClass(lab);
+      await store.addClass({ ...common, ...exam, id: 'c3', pin: '333333' });
+      await deleteExpiredClasses(store, log, lab.created + 29 * day);
       expect(await store.classBy('id', 'c1')).not.toBeNull();
-      await store.removeOldClasses(lab.created + 31 * day);
+      await deleteExpiredClasses(store, log, lab.created + 31 * day);
       expect((await store.classes()).map(({ id }) => id)).toEqual(['c3']);
-      await store.removeOldClasses(lab.created + 101 * day);
+      await deleteExpiredClasses(store, log, lab.created + 101 * day);
       expect(await store.classes()).toEqual([]);
     },
   );

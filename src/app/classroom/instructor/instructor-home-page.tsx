@@ -1,9 +1,10 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { accountRoutes, classRoutes } from '#api';
-import { type ClassRecord, omitActivities } from '#classroom';
+import { type ClassRecord, isExpired, omitActivities } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
+import { useDeletesExpired } from '../../platform/api/use-deletes-expired.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
@@ -14,12 +15,14 @@ import { useImpactCheck } from './impact/use-impact-check.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from './instructor-api.ts';
 import { InstructorList } from './instructor-list.tsx';
 import { ArchiveButton } from './retention/archive-button.tsx';
+import { DamageNotice } from './retention/damage-notice.tsx';
 import { LoadArchiveButton } from './retention/load-archive-button.tsx';
 import { ExpiryWarning, formatExpiry, RecordMenu } from './retention/retention-controls.tsx';
 
 /** Lists the instructor's courses, classes and exam sessions. */
 export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
-  const { t } = useTranslation(['class', 'courses']);
+  const { t } = useTranslation(['class', 'courses', 'archive']);
+  const deletesExpired = useDeletesExpired();
   const { data: account } = useInstructorQuery(accountRoutes.getOwn());
   const { data, problem, refresh } = useInstructorQuery(classRoutes.list());
   const [send, failure] = useChanges(refresh);
@@ -33,7 +36,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
       classId: id,
       change: { removed: settings.course?.activities ?? [id] },
       title: t('trainer.deleteTitle', { title: settings.title }),
-      note: t('trainer.deleteBody'),
+      note: `${t('trainer.deleteBody')} ${t('archive:snapshots.deleted')}`,
       confirm: t('trainer.delete'),
       actions: <ArchiveButton record={record} />,
       alwaysAsks: true,
@@ -44,6 +47,20 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
     heading.current?.focus();
   };
   const classes = omitActivities(data?.classes ?? []);
+  const expired = classes.filter((one) => isExpired(one, Date.now()));
+  const renderList = (records: readonly ClassRecord[]) => (
+    <ul className="class-list">
+      {records.map((one) => (
+        <ClassItem
+          key={one.id}
+          record={one}
+          owner={data?.owners[one.settings.owner ?? '']}
+          send={send}
+          onDelete={() => void remove(one)}
+        />
+      ))}
+    </ul>
+  );
   const canCreate = account !== undefined && account.role !== 'lms';
   return (
     <div className="app-screen">
@@ -54,6 +71,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
           </h1>
           <AccountButtons name={account?.name ?? ''} onToken={onToken} />
         </header>
+        <DamageNotice />
         <ApiErrorNotice problem={problem ?? failure} />
         {classes.map((one) => (
           <ExpiryWarning key={one.id} record={one} send={send} />
@@ -70,18 +88,15 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
           )}
           {data === undefined && problem === null && <p role="status">{t('courses:loading')}</p>}
           {data?.classes.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
-          <ul className="class-list">
-            {classes.map((one) => (
-              <ClassItem
-                key={one.id}
-                record={one}
-                owner={data?.owners[one.settings.owner ?? '']}
-                send={send}
-                onDelete={() => void remove(one)}
-              />
-            ))}
-          </ul>
+          {renderList(classes.filter((one) => !expired.includes(one)))}
         </section>
+        {expired.length > 0 && (
+          <section aria-labelledby="expired">
+            <h2 id="expired">{t('archive:retention.due')}</h2>
+            {deletesExpired === false && <p className="class-quiet">{t('archive:retention.dueHint')}</p>}
+            {renderList(expired)}
+          </section>
+        )}
         {account?.role === 'administrator' && <InstructorList />}
         {impactDialog}
       </main>

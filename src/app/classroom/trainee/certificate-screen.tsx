@@ -6,6 +6,7 @@ import { selectTranslation } from '#i18n';
 import type { Result } from '#kernel';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
+import { useDeletesExpired } from '../../platform/api/use-deletes-expired.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
@@ -58,6 +59,7 @@ export function VerifyCertificateScreen({ code }: { readonly code: string | null
 function LookupResult({ found }: { readonly found: Result<CertificateLookupResult, ApiError> }) {
   const { t, i18n } = useTranslation('class');
   const { t: sessionText } = useTranslation('exam-session');
+  const deletesExpired = useDeletesExpired();
   if (!found.ok)
     return (
       <p className="app-notice" data-kind="error">
@@ -91,7 +93,11 @@ function LookupResult({ found }: { readonly found: Result<CertificateLookupResul
           </div>
         )}
       </dl>
-      <p className="class-quiet">{t('certificate.kept', { date: date(keptUntil) })}</p>
+      <p className="class-quiet">
+        {deletesExpired
+          ? t('certificate.kept', { date: date(keptUntil) })
+          : t('certificate.keptUntilDeleted')}
+      </p>
     </div>
   );
 }

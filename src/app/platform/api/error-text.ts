@@ -9,6 +9,8 @@ const codes = [
   'noServer',
   'diskFull',
   'databaseEncoding',
+  'databaseDamaged',
+  'erasurePending',
   'malformed',
   'needsPassword',
   'examNotOpen',

@@ -6,6 +6,7 @@ import { LinkButton } from '../../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { DamageNotice } from '../retention/damage-notice.tsx';
 import { ExpiryWarning } from '../retention/retention-controls.tsx';
 import { CourseMenu } from './course-menu.tsx';
 import { GradesPage } from './grades-page.tsx';
@@ -56,6 +57,7 @@ export function CourseDashboard({ courseId, page }: { readonly courseId: string;
         <div className="course-errors">
           <ApiErrorNotice problem={problem ?? failure} />
         </div>
+        <DamageNotice />
         <ExpiryWarning record={course} send={send} />
         <Page gradebook={data} send={send} />
       </main>

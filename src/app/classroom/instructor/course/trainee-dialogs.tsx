@@ -145,7 +145,7 @@ export function RemoveDialog({ gradebook, row: { id, name }, send, onClose }: Tr
 }
 
 export function EraseTraineeDialog({ gradebook, row: { id, name }, send, onClose }: TraineeDialogProps) {
-  const { t } = useTranslation(['grading', 'roster']);
+  const { t } = useTranslation(['grading', 'roster', 'archive']);
   const courseId = gradebook.course.id;
   const { data } = useInstructorQuery(historyRoutes.listTrainees({ id: courseId }));
   const hasNamesake = data?.trainees.some((one) => one.id !== id && one.name === name) === true;
@@ -158,7 +158,11 @@ export function EraseTraineeDialog({ gradebook, row: { id, name }, send, onClose
   return (
     <ConfirmDialog
       title={t('erase.confirmTitle', { name })}
-      body={[t('erase.confirmBody'), ...(hasNamesake ? [t('roster:erase.namesake')] : [])].join(' ')}
+      body={[
+        t('erase.confirmBody'),
+        t('archive:snapshots.erased'),
+        ...(hasNamesake ? [t('roster:erase.namesake')] : []),
+      ].join(' ')}
       confirm={t('erase.confirm')}
       onConfirm={() => void erase()}
       onCancel={onClose}

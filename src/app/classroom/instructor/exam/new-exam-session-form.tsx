@@ -14,6 +14,7 @@ import { CheckboxField, RadioGroupField } from '../../../shell/controls/choice.t
 import { InputField, type InputFieldProps, SelectField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { useRetentionHint } from '../retention/retention-controls.tsx';
 import { formatDateTimeInput } from './date-time-input.ts';
 
 const FIVE_MINUTES_MS = 5 * 60_000;
@@ -63,6 +64,7 @@ export function NewExamSessionForm() {
 function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
   const { t, i18n } = useTranslation('class');
   const [now] = useState(() => Math.floor(Date.now() / FIVE_MINUTES_MS) * FIVE_MINUTES_MS);
+  const retentionHint = useRetentionHint();
   const field = (
     name: 'title' | 'from' | 'until' | 'password' | 'keptDays',
     props: Partial<InputFieldProps>,
@@ -93,7 +95,14 @@ function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
       <CheckboxField name="holdReview" defaultChecked>
         {t('review.hold')}
       </CheckboxField>
-      {field('keptDays', { type: 'number', min: 1, max: 3660, required: true, defaultValue: 365 })}
+      {field('keptDays', {
+        type: 'number',
+        min: 1,
+        max: 3660,
+        required: true,
+        defaultValue: 365,
+        hint: retentionHint,
+      })}
     </>
   );
 }

@@ -18,7 +18,7 @@ export function EraseDialog({
   readonly classId: string;
   readonly onClose: () => void;
 }) {
-  const { t, i18n } = useTranslation(['grading', 'app']);
+  const { t, i18n } = useTranslation(['grading', 'app', 'archive']);
   const { data, problem } = useInstructorQuery(historyRoutes.listTrainees({ id: classId }));
   const { mutate } = useSWRConfig();
   const [send, failure] = useChanges(() => mutate(() => true));
@@ -62,7 +62,7 @@ export function EraseDialog({
       {asked !== null && (
         <ConfirmDialog
           title={t('erase.confirmTitle', { name: describe(asked) })}
-          body={t('erase.confirmBody')}
+          body={`${t('erase.confirmBody')} ${t('archive:snapshots.erased')}`}
           confirm={t('erase.confirm')}
           onConfirm={() => void erase(asked)}
           onCancel={() => setAsked(null)}

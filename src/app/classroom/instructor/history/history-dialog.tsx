@@ -54,7 +54,7 @@ const describeTarget = (action: Action, entry: HistoryEntry): string =>
   action === 'void' ? describeSubject(entry) : describeRemovalSubject(entry);
 
 function HistoryDialog({ classId, onClose }: { readonly classId: string; readonly onClose: () => void }) {
-  const { t } = useTranslation(['grading', 'app']);
+  const { t } = useTranslation(['grading', 'app', 'archive']);
   const { data, problem } = useHistory(classId);
   const { mutate } = useSWRConfig();
   // A restore also changes the gradebook or dashboard behind the dialog.
@@ -110,7 +110,9 @@ function HistoryDialog({ classId, onClose }: { readonly classId: string; readonl
           body={
             asked.action === 'restore'
               ? describeRestoreEffect(history, asked.entry)
-              : t(`history.${asked.action}Body`, { points: formatKeptGrade(history, asked.entry) })
+              : asked.action === 'purge'
+                ? `${t('history.purgeBody')} ${t('archive:snapshots.deleted')}`
+                : t('history.voidBody', { points: formatKeptGrade(history, asked.entry) })
           }
           confirm={t(`history.${asked.action}`)}
           onConfirm={() => void run(asked.action, asked.entry)}

@@ -1,9 +1,10 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { classRoutes } from '#api';
-import { type ClassRecord, getDeletionTime, getExpiryTime, isExpiring, MAX_RETENTION_DAYS } from '#classroom';
+import { type ClassRecord, getExpiryTime, isExpired, isExpiring, MAX_RETENTION_DAYS } from '#classroom';
 import { i18n, t } from '#i18n';
 import { DAY_MS } from '#kernel';
+import { useDeletesExpired } from '../../../platform/api/use-deletes-expired.ts';
 import { InputField } from '../../../shell/controls/field.tsx';
 import type { MenuAction } from '../../../shell/controls/menu.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
@@ -22,13 +23,18 @@ interface RetentionProps {
 const formatDate = (time: number): string =>
   new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(time);
 
-/** Once the owner has been warned, the date includes their notice period. */
 export const formatExpiry = (record: ClassRecord): string =>
-  t('class:trainer.kept', {
-    date: formatDate(
-      record.settings.warnedAt === undefined ? getExpiryTime(record) : getDeletionTime(record),
-    ),
+  t(isExpired(record, Date.now()) ? 'archive:retention.expired' : 'archive:retention.expires', {
+    date: formatDate(getExpiryTime(record)),
   });
+
+/** Explains what this server does when the period ends. */
+export function useRetentionHint(): string {
+  const { t } = useTranslation('archive');
+  const deletesExpired = useDeletesExpired();
+  if (deletesExpired === undefined) return '';
+  return t(deletesExpired ? 'retention.thenDeleted' : 'retention.thenListed');
+}
 
 /** The buttons that download a class's archive and change how long the class is kept. */
 function RetentionButtons({ record, send }: RetentionProps) {
@@ -74,8 +80,9 @@ export function RecordMenu({
 }
 
 /** The form field `days`, which sets how long a course or class is kept. */
-export function RetentionDaysField(props: { readonly defaultValue: number; readonly hint?: string }) {
-  const { t } = useTranslation('courses');
+export function RetentionDaysField({ defaultValue }: { readonly defaultValue: number }) {
+  const { t } = useTranslation(['courses', 'archive']);
+  const hint = useRetentionHint();
   return (
     <InputField
       label={t('retention.days')}
@@ -84,7 +91,8 @@ export function RetentionDaysField(props: { readonly defaultValue: number; reado
       required
       min={1}
       max={MAX_RETENTION_DAYS}
-      {...props}
+      defaultValue={defaultValue}
+      hint={`${t('archive:retention.startsToday')} ${hint}`}
     />
   );
 }
@@ -96,29 +104,20 @@ function RetentionDialog({ record, send, onClose }: RetentionProps & { readonly 
     send(classRoutes.setRetention({ id: record.id, body: { keptDays: Number(form.get('days')) } }));
   return (
     <ApiFormDialog title={t('retention.change')} submitLabel={t('save')} onSubmit={save} onClose={onClose}>
-      <RetentionDaysField hint={t('retention.hint')} defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)} />
+      <RetentionDaysField defaultValue={Math.max(daysLeft, MIN_SUGGESTED_DAYS)} />
     </ApiFormDialog>
   );
 }
 
-/** Warns that a class is about to be deleted, and tells the server that the warning was shown. */
+/** Warns that a class is about to be deleted. Renders nothing unless the server deletes what has expired. */
 export function ExpiryWarning({ record, send }: RetentionProps) {
   const { t } = useTranslation('courses');
-  const {
-    id,
-    settings: { title, warnedAt },
-  } = record;
-  const isDue = isExpiring(record, Date.now());
-  const isNew = isDue && warnedAt === undefined;
-  useEffect(() => {
-    if (isNew) void send(classRoutes.markWarned({ id }));
-  }, [isNew, id, send]);
-  if (!isDue) return null;
-  const warned = { ...record, settings: { ...record.settings, warnedAt: warnedAt ?? Date.now() } };
+  const deletesExpired = useDeletesExpired();
+  if (!deletesExpired || !isExpiring(record, Date.now())) return null;
   return (
     <div className="app-notice class-tools">
       <span role="status">
-        {t('retention.warning', { title, date: formatDate(getDeletionTime(warned)) })}
+        {t('retention.warning', { title: record.settings.title, date: formatDate(getExpiryTime(record)) })}
       </span>
       <RetentionButtons record={record} send={send} />
     </div>

@@ -1,0 +1,254 @@
+import { randomBytes } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { type Database, openPostgres } from '#server';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import type { InstructorClient } from '../support/class/instructor-client.ts';
+import { StorageFixture, spawnClassCommand } from '../support/class/storage-fixture.ts';
+import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
+import { outcomeOf } from '../support/class/test-server.ts';
+import { findFreePort } from '../support/free-port.ts';
+import { TEST_TIMEOUT_MS } from '../support/timeouts.ts';
+
+const NAME = 'Zenobia Quist';
+const OK = '200 {"status":"ok"}';
+const DAMAGED = '503 {"status":"damaged"}';
+const waitUntil = (condition: () => unknown) =>
+  vi.waitUntil(condition, { interval: 2, timeout: TEST_TIMEOUT_MS / 4 });
+
+let postgres: TemporaryPostgres;
+let admin: Database;
+beforeAll(async () => {
+  if (!hasPostgres()) return;
+  postgres = new TemporaryPostgres(await findFreePort());
+  admin = await openPostgres(postgres.address);
+  return () => admin.close().then(() => postgres.close());
+});
+
+async function createPostgresDatabase(): Promise<string> {
+  const name = `db_${randomBytes(4).toString('hex')}`;
+  await admin.all(`create database ${name}`);
+  return postgres.address.replace(/postgres$/, name);
+}
+
+const createCourse = (instructor: InstructorClient) =>
+  CourseClient.create(instructor, ['00-first-five-minutes']);
+
+/** Creates a course with a trainee, and returns a function that erases them. */
+async function enroll(instructor: InstructorClient, url: string) {
+  const course = await createCourse(instructor);
+  const { id } = (await (await CourseTrainee.join(url, course.record.pin, NAME)).progress()).trainee;
+  const erase = (client: InstructorClient) =>
+    outcomeOf(client.request('DELETE', `trainer/classes/${course.record.id}/trainees/${id}`));
+  return { course, id, erase };
+}
+
+/** Adds 20 MB, so that a snapshot or a restore lasts long enough to be killed. */
+const enlarge = (storage: StorageFixture) =>
+  storage.use(async (database) => {
+    for (let n = 0; n < 100; n++)
+      await database.all(
+        'insert into facts values ($1, $2)',
+        `pad${n}`,
+        randomBytes(100_000).toString('hex'),
+      );
+  });
+
+const changeSettings = (storage: StorageFixture, id: string, from: string, to: string) =>
+  storage.use((database) =>
+    database.all('update classes set settings = replace(settings, $1, $2) where id = $3', from, to, id),
+  );
+
+describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (kind) => {
+  const newStorage = async () =>
+    new StorageFixture(kind === 'SQLite' ? undefined : await createPostgresDatabase());
+
+  it('a clock that is a year ahead deletes nothing, and snapshots continue once it is corrected', async () => {
+    const storage = await newStorage();
+    const first = await storage.serve();
+    const course = await CourseClient.create(first.instructor, [
+      { quiz: 'Quiz', topics: ['70-284.storage'], questions: 2, minutes: 10 },
+    ]);
+    await first.instructor.createClass();
+    await first.instructor.createExamSession({ keptDays: 1 });
+    const pins = await first.listPins();
+    await first.stop();
+    const [good] = storage.listSnapshots();
+
+    const ahead = await storage.serve({ days: 366 });
+    expect(await ahead.listPins()).toEqual(pins);
+    // An expired course can still be taught.
+    const [quiz = ''] = course.activities;
+    await ahead.instructor.request('POST', `${course.path}/activities/${quiz}`, { state: 'open' });
+    const { facts } = await ahead.instructor.getExamSession(quiz);
+    expect(facts.until).toBeGreaterThan(Date.now() + 367 * 86_400_000);
+    await ahead.stop();
+    expect(storage.listSnapshots()).toEqual([good, expect.stringContaining('daily')]);
+
+    const corrected = await storage.serve({ days: 1 });
+    const { pin } = await corrected.instructor.createClass();
+    await corrected.stop();
+    expect(storage.listSnapshots()).toHaveLength(3);
+    await storage.use(async (database) => {
+      for (const table of ['classes', 'facts']) await database.all(`delete from ${table}`);
+    });
+    expect(await storage.tryToServe()).toMatch(/^1 The database is damaged\. It is empty.* restore --data /);
+    expect(await storage.run('restore')).toMatch(/^0 The snapshot of .* was restored/);
+
+    const deleting = await storage.serve({ days: 40, args: ['--delete-expired'] });
+    expect(await deleting.listPins()).toEqual([course.record.pin]);
+    await deleting.stop();
+    expect(deleting.server.log.match(/"by":"--delete-expired".*was deleted/g)).toHaveLength(3);
+    expect(pins).not.toContain(pin);
+  });
+
+  it('logs every deletion, without the name of a trainee', async () => {
+    const { server, instructor, stop } = await (await newStorage()).serve();
+    const { course, id, erase } = await enroll(instructor, server.url);
+    await instructor.request('DELETE', `trainer/seats/${id}`);
+    await instructor.request('POST', `trainer/classes/${course.record.id}/history/1/purge`, {});
+    expect(await erase(instructor)).toBe('ok');
+    await instructor.request('DELETE', `trainer/classes/${course.record.id}`);
+    await stop();
+    const entries = server.log.split('\n').flatMap((line) => (line === '' ? [] : JSON.parse(line)));
+    expect(entries).toMatchObject(
+      [
+        'Removed work was deleted permanently',
+        'A trainee was erased',
+        'A course, class or exam session was deleted',
+      ].map((msg) => ({ msg, class: course.record.id, by: 'admin' })),
+    );
+    expect(server.log).not.toContain(NAME);
+  });
+
+  it.each([
+    ['its syntax', '"activities":[', '"activities":('],
+    ['a field name', '"activities"', '"activitiez"'],
+  ])('reports a course in which one character of %s has changed, and restores it', async (_, from, to) => {
+    const storage = await newStorage();
+    const first = await storage.serve();
+    const { course, erase } = await enroll(first.instructor, first.server.url);
+    const other = await first.instructor.createClass();
+    await first.stop();
+    const good = storage.listSnapshots();
+    expect(await storage.run('restore')).toMatch(/^1 /);
+    await changeSettings(storage, course.record.id, from, to);
+
+    const { server, instructor, health, listPins, stop } = await storage.serve();
+    expect([await health(), await listPins()]).toEqual([DAMAGED, [other.pin]]);
+    const command = `npx cluster-room class restore --data "${storage.folder}"`;
+    await waitUntil(() => server.log.includes(command));
+    expect(await instructor.request('GET', 'trainer/damage')).toMatchObject({
+      damage: {
+        remedy: { command: expect.stringContaining(command) },
+        classes: [{ pin: course.record.pin }],
+      },
+    });
+    expect(await erase(instructor)).toBe('500 databaseDamaged');
+    expect(await storage.run('restore')).toMatch(/^1 .*class server is using/);
+    await instructor.createClass({ title: 'Newer work' });
+    await stop();
+    expect(storage.listSnapshots(/daily/)).toEqual(good);
+
+    const [, aside = ''] = /^0 .*was restored.*set aside in (.*)$/s.exec(await storage.run('restore')) ?? [];
+    expect(storage.findFilesWith('Newer work').some((name) => aside.endsWith(name))).toBe(true);
+    const restored = await storage.serve();
+    expect(await restored.listPins()).toEqual([course.record.pin, other.pin].sort());
+    expect([await restored.health(), await erase(restored.instructor)]).toEqual([OK, 'ok']);
+    expect([storage.findFilesWith(NAME), storage.listSnapshots().length]).toEqual([[], 1]);
+  });
+
+  it('notices damage while it is running, and lets the administrator delete the damaged course', async () => {
+    const storage = await newStorage();
+    const { instructor, health } = await storage.serve();
+    const { id, pin } = (await createCourse(instructor)).record;
+    await changeSettings(storage, id, '"title"', 'xtitle"');
+    expect(await health()).toBe(DAMAGED);
+    expect(await outcomeOf(instructor.request('GET', `trainer/classes/${id}/gradebook`))).toBe(
+      '500 databaseDamaged',
+    );
+    await instructor.request('DELETE', `trainer/damage/${pin}`);
+    await waitUntil(async () => (await health()) === OK);
+    expect(await storage.use((database) => database.all('select id from classes'))).toEqual([]);
+  });
+
+  it('loses nothing when it is killed during a snapshot, a restore or an erasure', async () => {
+    const storage = await newStorage();
+    const first = await storage.serve();
+    const { course, erase } = await enroll(first.instructor, first.server.url);
+    await enlarge(storage);
+    const killDuringSnapshot = async ({ server }: typeof first) => {
+      await waitUntil(() => storage.listSnapshots(new RegExp(`${server.pid}\\.partial`)).length > 0);
+      await server.kill();
+      expect(storage.listSnapshots(/partial/)).toHaveLength(1);
+    };
+    await first.stop();
+    const second = await storage.serve();
+    await second.stop();
+    const third = await storage.serve();
+    const stopping = third.stop();
+    await killDuringSnapshot(third);
+    await stopping;
+    expect(storage.listSnapshots()).toHaveLength(1);
+
+    await changeSettings(storage, course.record.id, '"title"', 'xtitle"');
+    // The kills hit while the damaged data is copied, just after that, and while the rows are inserted.
+    for (const [pattern, delayMs] of [
+      [/replaced.*partial/, 0],
+      [/replaced.backup$/, 0],
+      [/replaced.backup$/, 900],
+    ] as const) {
+      const { child, output } = await spawnClassCommand(['restore', ...storage.args]);
+      await waitUntil(() => storage.listSnapshots(pattern).length > 0);
+      await sleep(delayMs);
+      child.kill('SIGKILL');
+      await output;
+    }
+    expect(await storage.run('restore')).toMatch(/^0 .*was restored|^1 The database is not damaged/);
+    expect(storage.listSnapshots(/replaced.backup$/)).not.toEqual([]);
+
+    const restored = await storage.serve();
+    expect([await restored.listPins(), await restored.health()]).toEqual([[course.record.pin], OK]);
+    expect(await storage.use((db) => db.all("select 1 from facts where name like 'pad%'"))).toHaveLength(100);
+    const erasing = erase(restored.instructor);
+    await waitUntil(() => restored.server.log.includes('A trainee was erased'));
+    await killDuringSnapshot(restored);
+    await erasing;
+    expect(storage.findFilesWith(NAME)).not.toEqual([]);
+    await storage.serve();
+    expect([storage.findFilesWith(NAME), storage.listSnapshots().length]).toEqual([[], 1]);
+  });
+
+  it('restores an older snapshot if the newest one is unreadable', async () => {
+    const storage = await newStorage();
+    const first = await storage.serve();
+    const { id } = (await createCourse(first.instructor)).record;
+    await first.stop();
+    await (await storage.serve({ days: 1 })).stop();
+    const newest = storage.listSnapshots().at(-1) ?? '';
+    writeFileSync(newest, readFileSync(newest).subarray(0, -20));
+    await changeSettings(storage, id, '"title"', 'xtitle"');
+    expect(await storage.run('restore')).toMatch(/^0 (?=.*Warning: .* is damaged)(?=.*was restored.*: 2\.)/s);
+  });
+});
+
+it.runIf(hasPostgres())('an erasure reaches the snapshots of every server of a database', async () => {
+  const address = await createPostgresDatabase();
+  const [own, running, stopped] = [0, 1, 2].map(() => new StorageFixture(address));
+  if (!own || !running || !stopped) return expect.fail();
+  const { server, instructor } = await own.serve();
+  const { erase } = await enroll(instructor, server.url);
+  for (const other of [running, stopped]) other.password = own.password;
+  await (await stopped.serve()).stop();
+  await running.serve();
+  // This server shares its data folder with the first.
+  await own.serve();
+  await waitUntil(() => running.listSnapshots().length > 0);
+  expect([running, stopped].map((one) => one.findFilesWith(NAME).length)).toEqual([1, 1]);
+  expect([await erase(instructor), own.findFilesWith(NAME)]).toEqual(['ok', []]);
+  await stopped.serve();
+  expect(stopped.findFilesWith(NAME)).toEqual([]);
+  await expect.poll(() => running.findFilesWith(NAME), { timeout: 30_000 }).toEqual([]);
+  for (const one of [own, running, stopped]) expect(one.listSnapshots()).not.toEqual([]);
+});
