@@ -34,14 +34,15 @@ it.each(listVersionsWith('classes.db', [...earlierVersions, latestVersion]))(
 
     const { classes } = await instructor.request<{ classes: ClassRecord[] }>('GET', 'trainer/classes');
     const name = String(rows.find(({ table }) => table === 'seats')?.row['name']);
-    expect(storage.findFilesWith(`"${name}"`)).not.toEqual([]);
+    // The name is also a common word. A seat stores it directly before its lowercase form.
+    const stored = new RegExp(`"${name}\\\\?"|${name}${name.toLowerCase()}`);
+    expect(storage.findFilesWith(stored)).not.toEqual([]);
     for (const { id } of classes) {
       const path = `trainer/classes/${id}/trainees`;
       for (const one of (await instructor.request<{ trainees: StoredTrainee[] }>('GET', path)).trainees)
         if (one.name === name) await instructor.request('DELETE', `${path}/${one.id}`);
     }
-    // A seat stores its name directly before the lowercase form.
-    const found = [`"${name}"`, name + name].flatMap((text) => storage.findFilesWith(text));
+    const found = storage.findFilesWith(stored);
     expect([found, storage.listSnapshots().length, await listPins()]).toEqual([[], 1, pins]);
   },
 );

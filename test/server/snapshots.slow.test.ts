@@ -1,6 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Database, openPostgres } from '#server';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
@@ -54,6 +53,11 @@ const enlarge = (storage: StorageFixture) =>
         randomBytes(100_000).toString('hex'),
       );
   });
+
+/** Whether a write-ahead log holds padding. SQLite writes large rows to it before their transaction ends. */
+function isWriting(log: string): boolean {
+  return existsSync(log) && /pad\d+[\da-f]{100}/.test(readFileSync(log, 'latin1'));
+}
 
 const changeSettings = (storage: StorageFixture, id: string, from: string, to: string) =>
   storage.use((database) =>
@@ -176,7 +180,7 @@ describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (k
   it('loses nothing when it is killed during a snapshot, a restore or an erasure', async () => {
     const storage = await newStorage();
     const first = await storage.serve();
-    const { course, erase } = await enroll(first.instructor, first.server.url);
+    const { course, id } = await enroll(first.instructor, first.server.url);
     await enlarge(storage);
     const killDuringSnapshot = async ({ server }: typeof first) => {
       await waitUntil(() => storage.listSnapshots(new RegExp(`${server.pid}\\.partial`)).length > 0);
@@ -185,36 +189,37 @@ describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (k
     };
     await first.stop();
     const second = await storage.serve();
-    await second.stop();
-    const third = await storage.serve();
-    const stopping = third.stop();
-    await killDuringSnapshot(third);
+    await waitUntil(() => storage.listSnapshots(/partial/).length === 0);
+    const stopping = second.stop();
+    await killDuringSnapshot(second);
     await stopping;
     expect(storage.listSnapshots()).toHaveLength(1);
 
     await changeSettings(storage, course.record.id, '"title"', 'xtitle"');
-    // The kills hit while the damaged data is copied, just after that, and while the rows are inserted.
-    for (const [pattern, delayMs] of [
-      [/replaced.*partial/, 0],
-      [/replaced.backup$/, 0],
-      [/replaced.backup$/, 900],
-    ] as const) {
+    const killRestore = async (isTime: () => unknown) => {
       const { child, output } = await spawnClassCommand(['restore', ...storage.args]);
-      await waitUntil(() => storage.listSnapshots(pattern).length > 0);
-      await sleep(delayMs);
+      await waitUntil(isTime);
       child.kill('SIGKILL');
-      await output;
-    }
-    expect(await storage.run('restore')).toMatch(/^0 .*was restored|^1 The database is not damaged/);
-    expect(storage.listSnapshots(/replaced.backup$/)).not.toEqual([]);
+      expect(await output).toBe('null ');
+    };
+    await killRestore(() => storage.listSnapshots(/replaced.*partial/).length > 0);
+    // The old tables have been dropped, and the first rows are being inserted.
+    const inserts = `select 1 from pg_stat_activity where query like 'insert into "facts"%'`;
+    await killRestore(async () =>
+      kind === 'SQLite' ? isWriting(`${storage.file}-wal`) : (await admin.all(inserts)).length > 0,
+    );
+    expect(await storage.tryToServe()).toMatch(/^1 The database is damaged\. It is empty/);
+    expect(await storage.run('restore')).toMatch(/^0 .*was restored/);
 
     const restored = await storage.serve();
     expect([await restored.listPins(), await restored.health()]).toEqual([[course.record.pin], OK]);
     expect(await storage.use((db) => db.all("select 1 from facts where name like 'pad%'"))).toHaveLength(100);
-    const erasing = erase(restored.instructor);
+    const headers = { authorization: `Bearer ${await restored.instructor.signIn(storage.password)}` };
+    const url = `${restored.server.url}/class/trainer/classes/${course.record.id}/trainees/${id}`;
+    const erasing = outcomeOf(fetch(url, { method: 'DELETE', headers }));
     await waitUntil(() => restored.server.log.includes('A trainee was erased'));
     await killDuringSnapshot(restored);
-    await erasing;
+    expect(await erasing).not.toBe('ok');
     expect(storage.findFilesWith(NAME)).not.toEqual([]);
     await storage.serve();
     expect([storage.findFilesWith(NAME), storage.listSnapshots().length]).toEqual([[], 1]);

@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statS
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
+import { StorageError } from '../store/storage-error.ts';
 
 const SNAPSHOTS = 'snapshots';
 /** Lists the erasures that have reached the snapshots, by their random IDs. */
@@ -57,6 +58,16 @@ export class SnapshotFolder {
       .sort((a, b) => b.number - a.number);
   }
 
+  private create(): void {
+    try {
+      mkdirSync(this.path, { recursive: true, mode: OWNER_ONLY_MODES.folder });
+    } catch (error) {
+      throw new StorageError(
+        `${this.path} cannot be created (${(error as NodeJS.ErrnoException).code}). Check that the data folder is writable and has enough free space.`,
+      );
+    }
+  }
+
   /** Whether the database has held data before. */
   hasEntries(): boolean {
     return this.list().length > 0;
@@ -71,7 +82,7 @@ export class SnapshotFolder {
 
   /** Returns the path for the next entry. */
   getNextPath(label: EntryKind | `${EntryKind}-${string}`, extension: '.backup' | '' = '.backup'): string {
-    mkdirSync(this.path, { recursive: true, mode: OWNER_ONLY_MODES.folder });
+    this.create();
     const number = (this.list()[0]?.number ?? 0) + 1;
     return join(this.path, `${String(number).padStart(6, '0')}-${label}${extension}`);
   }
@@ -104,7 +115,7 @@ export class SnapshotFolder {
   }
 
   addErasure(id: string): void {
-    mkdirSync(this.path, { recursive: true, mode: OWNER_ONLY_MODES.folder });
+    this.create();
     appendFileSync(join(this.path, ERASURES), `${id}\n`, { mode: OWNER_ONLY_MODES.file, flush: true });
   }
 }

@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify';
-import { findRowDamage, listDamagedClasses } from '../store/damage.ts';
+import { emptyDatabaseError, findRowDamage, isEmpty, listDamagedClasses } from '../store/damage.ts';
 import type { Database } from '../store/database.ts';
 import { DatabaseDamagedError, ErasurePendingError } from '../store/storage-error.ts';
 import { findPendingErasure, type SnapshotTarget, takeSnapshot } from './take-snapshot.ts';
@@ -87,6 +87,7 @@ export class SnapshotService {
   async findDamage(): Promise<DatabaseDamagedError | null> {
     try {
       this.database.checkFile();
+      if (await isEmpty(this.database)) throw emptyDatabaseError();
       const [row] = await listDamagedClasses(this.database);
       if (row !== undefined) this.report(findRowDamage('classes', row));
     } catch (error) {

@@ -80,6 +80,6 @@ export function migrateWithSnapshot(database: Database, target: SnapshotTarget):
     }
     await migrate(database);
     // An early release left deleted names in unused pages, where no erasure would reach them.
-    if (database.schema === null) await database.all('vacuum');
+    if (database.schema === null) await database.all('vacuum').then(() => database.checkpoint());
   });
 }

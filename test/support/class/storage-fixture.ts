@@ -87,15 +87,16 @@ export class StorageFixture {
       .sort();
   }
 
-  /** Lists the files that contain a text in any letter case, even compressed. Stop the server first on Windows. */
-  findFilesWith(text: string): string[] {
+  /** Lists the files that contain a text, even compressed. A string matches in any letter case. */
+  findFilesWith(text: string | RegExp): string[] {
+    const pattern = typeof text === 'string' ? new RegExp(text, 'i') : text;
     return readdirSync(this.folder, { recursive: true, encoding: 'utf8' }).filter((name) => {
       const path = join(this.folder, name);
       if (!existsSync(path) || !statSync(path).isFile()) return false;
       const bytes = readFileSync(path);
       const isGzip = bytes[0] === 0x1f && bytes[1] === 0x8b;
       const content = isGzip ? gunzipSync(bytes, { finishFlush: constants.Z_SYNC_FLUSH }) : bytes;
-      return String(content).toLowerCase().includes(text.toLowerCase());
+      return pattern.test(String(content));
     });
   }
 }
