@@ -105,7 +105,8 @@ it.runIf(process.platform === 'linux')(
     terminal.stdin.write('\x13');
     await instructor.signIn(password);
     const changing = instructor.request('POST', 'trainer/password', {
-      password, newPassword: 'a new password',
+      password,
+      newPassword: 'a new password',
     });
     let isChanged = false;
     void changing.then(() => {

@@ -43,15 +43,11 @@ async function enroll(instructor: InstructorClient, url: string) {
   return { course, id, erase };
 }
 
-/** Adds 20 MB, so that a snapshot or a restore lasts long enough to be killed. */
+/** Adds 10 MB, so that a snapshot or a restore lasts long enough to be killed. */
 const enlarge = (storage: StorageFixture) =>
   storage.use(async (database) => {
     for (let n = 0; n < 100; n++)
-      await database.all(
-        'insert into facts values ($1, $2)',
-        `pad${n}`,
-        randomBytes(100_000).toString('hex'),
-      );
+      await database.all('insert into facts values ($1, $2)', `pad${n}`, randomBytes(50_000).toString('hex'));
   });
 
 /** Whether a write-ahead log holds padding. SQLite writes large rows to it before their transaction ends. */
@@ -188,8 +184,9 @@ describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (k
       expect(storage.listSnapshots(/partial/)).toHaveLength(1);
     };
     await first.stop();
+    const [superseded = ''] = storage.listSnapshots();
     const second = await storage.serve();
-    await waitUntil(() => storage.listSnapshots(/partial/).length === 0);
+    await waitUntil(() => !existsSync(superseded));
     const stopping = second.stop();
     await killDuringSnapshot(second);
     await stopping;
