@@ -116,11 +116,11 @@ it('shows that the copy cannot be written, until the program is back', async () 
     JSON.stringify(sessionBeforeCommand(({ type }) => type === 'pressPowerButton').save()),
   );
   await button(page, 'Open imported run').waitFor();
+  expect(await findScreenProblems(page, 'archived import')).toEqual([]);
   await stopProgram();
   await page.getByRole('checkbox', { name: 'Mute all sounds' }).check();
   const warning = page.getByRole('alert').getByText('The Cluster Room program is not responding.');
   await warning.waitFor();
-  expect(await findScreenProblems(page, 'copy warning')).toEqual([]);
   await startProgram();
   await warning.waitFor({ state: 'detached' });
   await expect.poll(() => countFiles('settings')).toBe(1);

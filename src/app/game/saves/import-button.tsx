@@ -38,14 +38,22 @@ export function ImportButton({ className }: { readonly className?: string }) {
         {t('import.button')}
       </FileButton>
       {message !== null && (
-        <p className="app-notice" data-kind={isError ? 'error' : 'done'} role={isError ? 'alert' : 'status'}>
-          {message.text}
-        </p>
-      )}
-      {message?.kind === 'archived' && (
-        <ActionButton kind="primary" autoFocus onPress={() => void message.open().then(show, showFailure)}>
-          {t('import.openRun')}
-        </ActionButton>
+        <div
+          className="app-notice app-import-result"
+          data-kind={isError ? 'error' : 'done'}
+          role={isError ? 'alert' : 'status'}
+        >
+          <p>{message.text}</p>
+          {message.kind === 'archived' && (
+            <ActionButton
+              kind="primary"
+              autoFocus
+              onPress={() => void message.open().then(show, showFailure)}
+            >
+              {t('import.openRun')}
+            </ActionButton>
+          )}
+        </div>
       )}
     </>
   );
