@@ -141,7 +141,7 @@ it('shows papers, analyzes questions and prints one certificate per page', async
   await follow(desk, 'Question analysis');
   await desk.getByText('The analysis is based on 3 graded submissions.').waitFor();
   expect(await desk.getByRole('listitem').filter({ hasText: '% correct' }).first().textContent()).toContain(
-    '67% correct',
+    '66.7% correct',
   );
   expect(await findScreenProblems(desk, 'exam analysis')).toEqual([]);
   await follow(desk, 'Back to the session');

@@ -27,9 +27,14 @@ export interface Upgrade {
 const readEvidence = ({ release }: Upgrade, name: string) =>
   readJsonFixture<ExamEvidence>(`${release}/evidence-${name}.json`);
 
+/** The recorded session is still open, so its candidates see only their scores. */
 async function fetchEvidence({ server, center }: Upgrade, name: string): Promise<ExamEvidence> {
+  const { candidates } = await server.instructor.getExamSession(center.sitting.id);
+  const path = `trainer/candidates/${candidates.find((one) => one.name === name)?.id}/result`;
+  const { evidence } = await server.instructor.request<HostedExamResult>('GET', path);
   const candidate = new InstructorClient(server.url).setToken(center.tokens[name] ?? '');
-  return (await candidate.request<HostedExamResult>('GET', 'exam/result')).evidence;
+  expect(await candidate.request('GET', 'exam/score')).toMatchObject({ points: evidence.result.points });
+  return evidence;
 }
 
 async function fetchPoints({ server, center }: Upgrade) {

@@ -7,7 +7,6 @@ import {
   hasStartedInTime,
   isFinishedAttempt,
 } from '#classroom';
-import { roundPercent } from '#exam';
 import { toPlainText } from '#kernel';
 import type { LevelText } from '#levels';
 import { fillRunPlaceholders } from '#session';
@@ -45,7 +44,7 @@ export async function buildCourseReview(services: ServerServices, course: Course
         id,
         titles,
         answers,
-        percent: roundPercent((100 * correct) / answers),
+        percent: Math.round((100 * correct) / answers),
       }))
       .sort((a, b) => a.percent - b.percent),
   };

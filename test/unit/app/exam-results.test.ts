@@ -65,7 +65,10 @@ it('lists candidates who need attention first, then active and finished candidat
 it('exports results as CSV and keeps names that look like formulas or numbers as text', () => {
   const candidates = [row('=Anna', { points: 946, isPassed: true }, { isOver: true }), row('007')];
   const t = ((key: string) => key.split('.').at(-1)) as unknown as TFunction<['class', 'exam-session']>;
-  const text = formatExamResultsCsv({ candidates, clock: CLOCK } as unknown as ExamSessionOverview, t);
+  const text = formatExamResultsCsv(
+    { candidates, clock: CLOCK, facts: { exam: {} } } as unknown as ExamSessionOverview,
+    t,
+  );
   expect(text.trim().split('\r\n')).toEqual([
     '"name","state","done","extra","points","isPassed","tasks"',
     `"'=Anna","ended",1,0,946,"yes",16`,
