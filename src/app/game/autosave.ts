@@ -36,6 +36,9 @@ export function startAutosave(
   let timer: ReturnType<typeof setTimeout> | undefined;
   let chain = Promise.resolve();
 
+  const markChanged = () => {
+    savedWorld = null;
+  };
   const write = async () => {
     clearTimeout(timer);
     timer = undefined;
@@ -62,9 +65,7 @@ export function startAutosave(
   const flush = () => {
     const written = chain.then(write);
     // The caller sees the error, and the next flush tries again.
-    chain = written.catch(() => {
-      savedWorld = null;
-    });
+    chain = written.catch(markChanged);
     return written;
   };
   const unsubscribe = session.subscribe((frame) => {
@@ -74,27 +75,17 @@ export function startAutosave(
     else timer ??= setTimeout(() => void flush(), hasEnded ? 0 : AUTOSAVE_INTERVAL_MS);
   });
   const saveAgain = () => {
-    savedWorld = null;
+    markChanged();
     void flush();
   };
-  const unsubscribeHints = director.subscribe(saveAgain);
-  const unsubscribeOutput = pinnedOutput.subscribe(saveAgain);
-  const stopWatchingFiles = watchWorkspace(
-    session,
-    () => {
-      savedWorld = null;
-    },
-    flush,
-  );
+  const stops = [director, pinnedOutput].map((source) => source.subscribe(saveAgain));
+  stops.push(unsubscribe, watchWorkspace(session, markChanged, flush));
   beforeReloadHooks.add(flush);
   return {
     flush,
     async stop() {
       beforeReloadHooks.delete(flush);
-      unsubscribe();
-      unsubscribeHints();
-      unsubscribeOutput();
-      stopWatchingFiles();
+      for (const stop of stops) stop();
       await flush();
     },
   };
