@@ -35,7 +35,7 @@ const PATCHES: readonly Patch[] = [
     (_, rest) => `${IMPORT_EDITS} const level =${rest} export const value = editLevel(level);`,
   ],
   [
-    /^\0virtual:items$/,
+    /^\0virtual:question-bank$/,
     /export const stock =(.*)/s,
     (_, rest) => `${IMPORT_EDITS} const bank =${rest} export const stock = editQuestions(bank);`,
   ],
