@@ -2,6 +2,7 @@ import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Answer, ExamQuestion } from '#exam';
 import { lazyView } from '#ui';
+import { isFromClassServer } from '../../platform/routes/page-host.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalDialog } from '../../shell/controls/dialog.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
@@ -23,12 +24,18 @@ interface AnswerReviewProps {
   readonly answer: Answer;
 }
 
+/** A class server can begin to withhold these files at any time, and the review must stay readable without them. */
+const loadSimulation = (id: string) =>
+  Promise.all([loadBuiltInQuestion(id), loadContrasts(id)]).catch((error: unknown) => {
+    if (isFromClassServer()) return null;
+    throw error;
+  });
+
 /** Offers ways to study a question after it has been answered. Only built-in questions can be simulated. */
 export function AnswerReview({ item, answer }: AnswerReviewProps) {
   const { t } = useTranslation(['practice', 'exam-session']);
   const hold = useKeyHold('bank');
-  const load = async () =>
-    hold === null ? Promise.all([loadBuiltInQuestion(item.id), loadContrasts(item.id)]) : null;
+  const load = async () => (hold === null ? loadSimulation(item.id) : null);
   const [builtIn = null, contrasts = {}] = useResolvedValue(load, `${item.id} ${hold === null}`) ?? [];
   const contrast = selectContrast(contrasts, item, answer);
   // Questions from an earlier release's results have no references of their own.

@@ -5,7 +5,17 @@ import { usePolling } from '../../platform/api/use-polling.ts';
 import { isFromClassServer } from '../../platform/routes/page-host.ts';
 
 const POLL_MS = 10_000;
-const TIMEOUT_MS = 4000;
+
+const requestHolds = () => apiRequest(publicRoutes.getKeyHolds());
+let pending: ReturnType<typeof requestHolds> | null = null;
+
+/** A review asks once for each of its questions, so simultaneous callers share a request. */
+function fetchHolds() {
+  pending ??= requestHolds().finally(() => {
+    pending = null;
+  });
+  return pending;
+}
 
 /**
  * Returns why the class server withholds a set of answer keys, null if it does not, or undefined until it has answered.
@@ -15,7 +25,7 @@ export function useKeyHold(set: KeySet): KeyHold | null | undefined {
   const canBeHeld = isFromClassServer();
   const load = async (previous: KeyHold | null = null) => {
     if (!canBeHeld) return null;
-    const holds = await apiRequest(publicRoutes.getKeyHolds(), { timeoutMs: TIMEOUT_MS });
+    const holds = await fetchHolds();
     return holds.ok ? holds.value[set] : previous;
   };
   const { data } = usePolling<KeyHold | null>(set, load, canBeHeld ? POLL_MS : 0);
