@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Database, openPostgres } from '#server';
+import { MIGRATIONS, migrate } from '../../src/server/store/migrate.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import type { InstructorClient } from '../support/class/instructor-client.ts';
 import { StorageFixture, spawnClassCommand } from '../support/class/storage-fixture.ts';
@@ -220,6 +221,32 @@ describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (k
     expect(storage.findFilesWith(NAME)).not.toEqual([]);
     await storage.serve();
     expect([storage.findFilesWith(NAME), storage.listSnapshots().length]).toEqual([[], 1]);
+  });
+
+  it('takes a snapshot before a migration, and restores it although its schema is older', async () => {
+    const storage = await newStorage();
+    const earlier = Object.entries(MIGRATIONS).slice(0, -1);
+    await storage.use(async (database) => {
+      await migrate(database, Object.fromEntries(earlier));
+      await database.all("insert into facts values ('kept', 'yes')");
+    });
+    await (await storage.serve()).stop();
+    const [upgrade, daily = ''] = storage.listSnapshots();
+    expect(upgrade).toContain(`upgrade-from-${earlier.at(-1)?.[0]}`);
+    rmSync(daily);
+    await storage.use((database) => database.all('delete from facts'));
+    expect(await storage.run('restore')).toMatch(/^0 .*was restored/);
+    expect(await storage.use((database) => database.all('select value from facts'))).toEqual([
+      { value: 'yes' },
+    ]);
+  });
+
+  it('erases several trainees simultaneously', async () => {
+    const storage = await newStorage();
+    const { server, instructor } = await storage.serve();
+    const trainees = [await enroll(instructor, server.url), await enroll(instructor, server.url)];
+    expect(await Promise.all(trainees.map(({ erase }) => erase(instructor)))).toEqual(['ok', 'ok']);
+    expect(storage.findFilesWith(NAME)).toEqual([]);
   });
 
   it('restores an older snapshot if the newest one is unreadable', async () => {

@@ -46,7 +46,7 @@ export class SnapshotService {
 
   /** Completes an interrupted erasure. Otherwise, the first snapshot is taken in the background. */
   async start(): Promise<void> {
-    const isErasing = await this.isErasurePending();
+    const isErasing = (await this.findPending()) !== null;
     const renewing = this.renewIfDue();
     if (isErasing) await renewing;
   }
@@ -54,7 +54,7 @@ export class SnapshotService {
   /** Renews today's snapshot if it is an hour old or holds erased data. Failures are logged. */
   renewIfDue(): Promise<void> {
     return this.enqueue(async () => {
-      if (performance.now() - this.renewedAt >= RENEWAL_MS || (await this.isErasurePending()))
+      if (performance.now() - this.renewedAt >= RENEWAL_MS || (await this.findPending()) !== null)
         await this.renew(this.closing.signal);
     });
   }
@@ -67,8 +67,13 @@ export class SnapshotService {
     await deleteRows();
     await this.database.checkpoint();
     await this.database.publish(ERASED);
-    await this.renewIfDue();
-    if (await this.isErasurePending()) throw new ErasurePendingError();
+    // Another erasure can be committed while the snapshot is being taken.
+    for (let pending = await this.findPending(); pending !== null; ) {
+      await this.renewIfDue();
+      const remaining = await this.findPending();
+      if (remaining === pending) throw new ErasurePendingError();
+      pending = remaining;
+    }
   }
 
   /** Checks the database again after a deletion, which may have removed the damaged rows. */
@@ -109,9 +114,9 @@ export class SnapshotService {
     await this.enqueue(() => this.renew(AbortSignal.timeout(LAST_SNAPSHOT_MS)));
   }
 
-  private async isErasurePending(): Promise<boolean> {
+  private async findPending(): Promise<string | null> {
     const { database, options } = this;
-    return options !== undefined && (await findPendingErasure(database, options.folder)) !== null;
+    return options === undefined ? null : findPendingErasure(database, options.folder);
   }
 
   private enqueue(task: () => Promise<void>): Promise<void> {

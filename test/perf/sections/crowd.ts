@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join as joinPath } from 'node:path';
 import { pollUntil } from '../../support/class/crash-test.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { LoadTestDesk, type LoadTestStats } from '../../support/class/load-test-desk.ts';
@@ -23,9 +26,11 @@ export const largeClassBenchmark: BenchSection = {
   run: async () => {
     const program = await buildProgram();
     const database = new TemporaryPostgres(await findFreePort());
+    const folder = mkdtempSync(joinPath(tmpdir(), 'cluster-room-bench-'));
+    const storage = ['--data', folder, '--postgres', database.address];
     const servers: ServerProcess[] = [];
     for (let count = 0; count < 2; count++) {
-      const server = new ServerProcess(await findFreePort(), ['--postgres', database.address], [program]);
+      const server = new ServerProcess(await findFreePort(), storage, [program]);
       await server.start();
       servers.push(server);
     }
@@ -64,6 +69,7 @@ export const largeClassBenchmark: BenchSection = {
     for (const desk of desks) desk.close();
     for (const server of servers) await server.kill();
     database.close();
+    rmSync(folder, { recursive: true, force: true });
     const detail = `${DESKS} desks, ${COMMANDS} commands, one of two servers killed`;
     const mustBeZero = { unit: '', limit: 0, sense: 'at most', detail } as const;
     const seconds = { unit: 's', sense: 'at most', detail } as const;
