@@ -18,6 +18,7 @@ import { ArchiveButton } from './retention/archive-button.tsx';
 import { DamageNotice } from './retention/damage-notice.tsx';
 import { LoadArchiveButton } from './retention/load-archive-button.tsx';
 import { ExpiryWarning, formatExpiry, RecordMenu } from './retention/retention-controls.tsx';
+import './retention/retention.css';
 
 /** Lists the instructor's courses, classes and exam sessions. */
 export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
@@ -91,7 +92,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
           {renderList(classes.filter((one) => !expired.includes(one)))}
         </section>
         {expired.length > 0 && (
-          <section aria-labelledby="expired">
+          <section className="expired-classes" aria-labelledby="expired">
             <h2 id="expired">{t('archive:retention.due')}</h2>
             {deletesExpired === false && <p className="class-quiet">{t('archive:retention.dueHint')}</p>}
             {renderList(expired)}
