@@ -14,7 +14,7 @@ const PARTIAL_SUFFIX = '.partial';
  * `damaged` is a snapshot of a database that has unreadable rows. `replaced` is the data that a restore has set
  * aside, which can hold the only copy of recent work.
  */
-export type EntryKind = 'daily' | 'upgrade' | 'damaged' | 'replaced';
+type EntryKind = 'daily' | 'upgrade' | 'damaged' | 'replaced';
 
 const KEPT_COUNTS: Readonly<Record<EntryKind, number>> = {
   daily: 7,
