@@ -1,5 +1,6 @@
 export type { ApiCall, ParamName, ResponseOf, RouteDefinition } from './route.ts';
 export { accountRoutes, type InstructorCredentials, type InstructorRecord } from './routes/account.ts';
+export { admissionRoutes, type JoinAddress, type SeatRequest } from './routes/admission.ts';
 export { candidateRoutes } from './routes/candidate.ts';
 export { classRoutes, type HandoutLevel } from './routes/class.ts';
 export { courseRoutes } from './routes/course.ts';

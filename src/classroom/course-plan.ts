@@ -189,7 +189,7 @@ export const rosterRequestSchema = z.strictObject({
   details: z.optional(
     z.array(z.extend(traineeDetailsSchema, { name: title })).check(z.maxLength(MAX_ROSTER_SIZE)),
   ),
-  /** Overrides `locksAdmissionOnImport`. False leaves admission as it is. */
+  /** By default, adding names locks admission. False leaves admission as it is. */
   lockAdmission: z.optional(z.boolean()),
 });
 

@@ -235,7 +235,6 @@ export {
   retentionRequestSchema,
 } from './retention.ts';
 export {
-  locksAdmissionOnImport,
   MAX_DETAIL_LENGTH,
   type TraineeDetails,
   traineeDetailFields,
@@ -244,6 +243,7 @@ export {
 } from './roster.ts';
 export { getRoundSeed, getRunSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
+export { formatSeatToken, isSameSeat, parseSeatToken, SIGNED_OUT } from './seat-token.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
 export {
   divideIntoTeams,

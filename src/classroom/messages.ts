@@ -133,7 +133,7 @@ const stateFields = {
 export const clientMessageSchema = z.discriminatedUnion('t', [
   z.strictObject({
     t: z.literal('hello'),
-    token: id,
+    token: z.string().check(z.maxLength(128)),
     /** The number of the last instructor command that the desk received. */
     have: count,
     simVersion: count,

@@ -22,10 +22,12 @@ export type NewClassRequest = z.infer<typeof newClassSchema>;
 export const joinRequestSchema = z.strictObject({
   pin: z.string().check(z.regex(/^\d{6}$/)),
   name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
-  /** The password of a protected exam session, or the personal code of a trainee who returns to a course. */
+  /** The password of a protected exam session, or the personal code of a name in a course. */
   password: z.optional(z.string().check(z.maxLength(100))),
   /** Asks a course to respond with the error `similarName` if it has another spelling of the name. */
   suggestName: z.optional(z.boolean()),
+  /** Asks for the instructor's admission if the name needs a personal code or admission is locked. */
+  asksInstructor: z.optional(z.boolean()),
 });
 export type JoinRequest = z.infer<typeof joinRequestSchema>;
 

@@ -1,5 +1,4 @@
 import { z } from 'zod/mini';
-import type { CourseSettings } from './class-record.ts';
 import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH } from './fields.ts';
 
 export const MAX_DETAIL_LENGTH = 100;
@@ -14,10 +13,3 @@ export type TraineeDetails = z.infer<typeof traineeDetailsSchema>;
 /** Tells trainees with the same name apart. */
 export const withNameNumber = (name: string, number: number): string =>
   `${name.slice(0, MAX_DISPLAY_NAME_LENGTH - ` ${number}`.length)} ${number}`;
-
-/**
- * Whether importing a roster locks admission unless the instructor decides otherwise. Courses from earlier
- * releases keep their admission state.
- */
-export const locksAdmissionOnImport = (course: Pick<CourseSettings, 'gradingVersion'>): boolean =>
-  course.gradingVersion !== undefined;

@@ -51,6 +51,10 @@ export function createClassCliCommand(invocation: CliInvocation): Command {
         .default('warn'),
     )
     .option('--delete-expired', 'delete courses, classes and exam sessions as soon as they expire')
+    .option(
+      '--allow-http-sign-in',
+      'let instructors sign in over plain HTTP from other computers, which exposes their passwords to the network',
+    )
     .option('--no-open', 'do not open the browser')
     .action(async (options: ClassCommandOptions) => {
       const { serveClass } = await import('./class.ts');

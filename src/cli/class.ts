@@ -1,4 +1,3 @@
-import { networkInterfaces } from 'node:os';
 import { extname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -6,12 +5,14 @@ import { publicRoutes } from '#api';
 import { listBuiltInLevelIds, loadBuiltInLevelOrTask, type UsageError } from '#courseware';
 import type { CompiledLevel } from '#levels';
 import {
+  ALL_INTERFACES,
   type ClassServer,
   createClassServer,
   type HttpOptions,
   isDataFolderLocked,
   ltiStartupText,
   StallMonitor,
+  toOwnUrl,
   VerifierProcess,
 } from '#server';
 import { createServerLog, type ServerLog } from './class-log.ts';
@@ -33,8 +34,6 @@ import { describeForbiddenPort } from './port-errors.ts';
 import { probeServer, requireFreeLocalPort } from './probe-server.ts';
 import { createScormPackager } from './scorm-packager.ts';
 
-/** The default address to listen on, because every computer in the classroom must be able to connect. */
-const ALL_INTERFACES = '0.0.0.0';
 /** How long a server that has locked the data folder can take to start. */
 const STARTUP_TIMEOUT_MS = 15_000;
 const SHUTDOWN_TIMEOUT_MS = 20_000;
@@ -48,18 +47,7 @@ export interface ClassCommandOptions extends StorageOptions, Pick<HttpOptions, '
   readonly host?: string;
   readonly open: boolean;
   readonly deleteExpired?: boolean;
-}
-
-/** Returns the URLs at which other computers can reach this server. */
-function listServerUrls(host: string, port: number): readonly string[] {
-  const hosts =
-    host === ALL_INTERFACES
-      ? Object.values(networkInterfaces())
-          .flatMap((list) => list ?? [])
-          .filter(({ family, internal }) => family === 'IPv4' && !internal)
-          .map(({ address }) => address)
-      : [host];
-  return (hosts.length === 0 ? ['127.0.0.1'] : hosts).map((one) => `http://${one}:${port}/`);
+  readonly allowHttpSignIn?: boolean;
 }
 
 /** Performance tasks are excluded, because only exams can grade them. */
@@ -126,11 +114,21 @@ function signInText({ password }: ClassServer): string {
     : 'To reset your password, run "npx cluster-room class reset-password" with the same --data or --postgres option.';
 }
 
-const toInstructorUrl = (host: string, port: number): string => `${listServerUrls(host, port)[0]}#/trainer`;
+const INSTRUCTOR_PAGE = '#/trainer';
+
+/** Names the address for trainees, and the others that the instructor can choose. */
+async function describeJoinAddress({ addresses }: ClassServer): Promise<string> {
+  const [first, ...others] = await addresses.list();
+  if (first === undefined) return addresses.getOwnUrl();
+  const alternatives = others.map(({ url, adapter }) => `${url} (${adapter})`).join(', ');
+  return others.length === 0
+    ? first.url
+    : `${first.url} (${first.adapter})\nOther adapters:  ${alternatives}`;
+}
 
 /** Whether the server that is using the data folder answers on this port. It may still be starting. */
 async function isAlreadyRunning(folder: string, host: string, port: number): Promise<boolean> {
-  const url = `http://${host === ALL_INTERFACES ? '127.0.0.1' : host}:${port}${publicRoutes.getHealth.path}`;
+  const url = new URL(publicRoutes.getHealth.path, toOwnUrl(host, port)).href;
   const signal = AbortSignal.timeout(STARTUP_TIMEOUT_MS);
   while (!signal.aborted && isDataFolderLocked(folder)) {
     const response = await probeServer(url, signal);
@@ -144,7 +142,7 @@ async function isAlreadyRunning(folder: string, host: string, port: number): Pro
 export async function serveClass(options: ClassCommandOptions, output: Output): Promise<number> {
   const { port, host = ALL_INTERFACES, trustProxy, logLevel, deleteExpired } = options;
   const folder = dataFolderOf(options);
-  const instructorPage = toInstructorUrl(host, port);
+  const instructorPage = toOwnUrl(host, port) + INSTRUCTOR_PAGE;
   // A second double-click opens the page again. A service, which opens no browser, must fail instead.
   if (options.open && options.postgres === undefined && (await isAlreadyRunning(folder, host, port))) {
     output.line(`The class server is already running at ${instructorPage}`);
@@ -175,6 +173,7 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
       exams: createExamSource(folder, (id) => loadBuiltInLevelOrTask(id) ?? custom.load(id), background),
       createScormPackage: createScormPackager(),
       lti: lti.value && { settings: lti.value, loadLevel: load },
+      allowHttpSignIn: options.allowHttpSignIn,
       trustProxy,
       logLevel,
       logStream: log,
@@ -187,14 +186,13 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
     }
     closeOnSignals(server, log);
     if (typeof trustProxy === 'number' && trustProxy > 0) output.error(PROXY_COUNT_WARNING);
-    const addresses = listServerUrls(host, port);
-    output.line(`For trainees:    ${addresses.join('  or  ')}
+    output.line(`For trainees:    ${await describeJoinAddress(server)}
 For instructors: ${instructorPage}
 ${signInText(server)}${lti.value === null ? '' : ltiStartupText(lti.value)}
 Classes are stored in ${options.postgres === undefined ? folder : 'PostgreSQL'}. Keep this window open. Press Ctrl+C to stop the server.`);
     if (server.damage !== null) output.error(snapshots.describeDamage(server.damage));
     if (hasPrompt()) void offerPasswordReset(process.stdin, options, output);
-    if (options.open) await openBrowser(instructorPage);
+    if (options.open) await openBrowser((await server.addresses.takeStartUrl()) + INSTRUCTOR_PAGE);
     return exitCodes.ok;
   });
 }

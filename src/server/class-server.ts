@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import { publicRoutes } from '#api';
@@ -8,6 +9,7 @@ import { restrictToInstructors } from './accounts/access-control.ts';
 import { addAccountRoutes, addSignInRoutes } from './accounts/account-routes.ts';
 import { InstructorAccounts } from './accounts/instructor-accounts.ts';
 import { addRoute } from './add-route.ts';
+import { addAdmissionRoutes } from './admission/admission-routes.ts';
 import { addArchiveRoutes } from './archive/archive-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
 import { type SnapshotOptions, SnapshotService } from './backup/snapshot-service.ts';
@@ -35,6 +37,9 @@ import type { LevelProvider } from './level-provider.ts';
 import { addLevelRoutes } from './level-routes.ts';
 import { addGradeDeliveryRoutes } from './lti/delivery-routes.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
+import type { NetworkInterfaces } from './network/adapters.ts';
+import { addAddressRoutes, ServerAddresses } from './network/server-addresses.ts';
+import { addSignInPolicy } from './network/sign-in-policy.ts';
 import { ClassOverviewService } from './overview.ts';
 import { deleteExpiredClasses } from './retention.ts';
 import { addRetentionRoutes } from './retention-routes.ts';
@@ -70,6 +75,9 @@ export interface ClassServerOptions extends HttpOptions {
   readonly deleteExpired?: boolean | undefined;
   /** Enables LTI launches from the configured platforms. */
   readonly lti?: LtiOptions | null;
+  /** Lets instructors sign in over plain HTTP from other computers. */
+  readonly allowHttpSignIn?: boolean | undefined;
+  readonly getNetworkInterfaces?: () => NetworkInterfaces;
 }
 
 export interface ClassServer {
@@ -78,6 +86,7 @@ export interface ClassServer {
   readonly password: string;
   /** The damage that was found at startup. The undamaged classes keep working. */
   readonly damage: DatabaseDamagedError | null;
+  readonly addresses: ServerAddresses;
   close(): Promise<void>;
 }
 
@@ -94,7 +103,14 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     reply.hijack();
     serveFile(request.raw, reply.raw);
   });
-  await addApiRoutes(app, services, options);
+  const getBinding = () => app.server.address() as AddressInfo;
+  const addresses = new ServerAddresses(
+    store.db,
+    getBinding,
+    options.getNetworkInterfaces ?? networkInterfaces,
+  );
+  addSignInPolicy(app, addresses, options.allowHttpSignIn === true);
+  await addApiRoutes(app, services, addresses, options);
   const password = (await accounts.initialize()) ?? '';
   const stopLti = lti && (await addLtiRoutes(app, services, lti));
 
@@ -119,6 +135,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     app,
     password,
     damage: await snapshots.findDamage(),
+    addresses,
     async close() {
       clearInterval(cleaning);
       sockets.close();
@@ -160,6 +177,7 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
 async function addApiRoutes(
   app: FastifyInstance,
   services: ServerServices,
+  addresses: ServerAddresses,
   options: ClassServerOptions,
 ): Promise<void> {
   const { store, accounts, exams, examSource, grader, signingKey: key } = services;
@@ -182,6 +200,8 @@ async function addApiRoutes(
     addCommandRoutes(instructor, store);
     addLevelRoutes(instructor, services);
     addClassRoutes(instructor, services);
+    addAdmissionRoutes(instructor, services);
+    addAddressRoutes(instructor, addresses);
     addSeatManagementRoutes(instructor, store);
     addHistoryRoutes(instructor, services);
     addLineupRoutes(instructor, services);

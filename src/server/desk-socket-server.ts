@@ -6,10 +6,12 @@ import {
   type LogAck,
   type LogUploadMessage,
   MAX_CLIENT_MESSAGE_LENGTH,
+  parseSeatToken,
   type ReportedDeskState,
   type ServerMessage,
 } from '#classroom';
 import { simVersion } from '#domain';
+import { isSignedIn } from './admission/seat-sessions.ts';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { toOwnCommand } from './command-recipients.ts';
 import { nextDeskState } from './desk-state.ts';
@@ -73,6 +75,7 @@ export class DeskSocketServer {
       if (topic === 'orders') this.deliverCommands(subject);
       // Notifications were missed. Reconnecting revalidates each seat and fetches its pending commands.
       if (topic === 'reconnected') this.disconnectAll();
+      if (topic === 'reconnect') this.clients.get(subject)?.socket.terminate();
       if (topic === 'line') this.dropSuperseded(subject, detail ?? '');
     });
     this.heartbeatTimer = setInterval(() => this.checkHeartbeats(), IDLE_TIMEOUT_MS / 3);
@@ -142,9 +145,11 @@ export class DeskSocketServer {
     client: Client,
     hello: { readonly token: string; readonly have: number; readonly simVersion: number },
   ) {
-    const token = hashToken(hello.token);
+    const { key, session } = parseSeatToken(hello.token);
+    const token = hashToken(key);
     const { seat = null, state = null } = (await this.findDesks(token)).get(token) ?? {};
-    if (!isLabSeat(seat)) return send(client, { t: 'over', why: 'unknown' });
+    if (!isLabSeat(seat) || !(await isSignedIn(this.store.db, seat, session)))
+      return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
     client.hostToken = isTeamLab(seat.class) ? token : null;

@@ -18,6 +18,8 @@ export {
   parseLtiSettings,
 } from './lti/platforms.ts';
 export { INVITATION_HOURS, RegistrationStore } from './lti/registration-store.ts';
+export { ALL_INTERFACES } from './network/adapters.ts';
+export { toOwnUrl } from './network/server-addresses.ts';
 export { StallMonitor } from './stall-monitor.ts';
 export { ClassStore } from './store/class-store.ts';
 export { emptyDatabaseError, isEmpty } from './store/damage.ts';

@@ -61,12 +61,6 @@ export function addClassRoutes(app: FastifyInstance, services: ServerServices): 
     return {};
   });
 
-  addRoute(app, classRoutes.setAdmission, async ({ params, readBody }) => {
-    if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
-    await store.setLocked(params.id, readBody().isLocked);
-    return {};
-  });
-
   addRoute(app, labRoutes.getDesks, async ({ params, readQuery }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
@@ -93,16 +87,6 @@ const withRunSeed = (seat: SeatIn, round: Round) =>
 
 /** Adds the instructor's routes for managing individual seats. */
 export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore): void {
-  addRoute(app, deskRoutes.denyRequest, async ({ params }) => {
-    await store.clearSeatRequest('id', params.id);
-    return {};
-  });
-
-  addRoute(app, deskRoutes.grantRequest, async ({ params }) => {
-    if (await store.grantSeatRequest(params.id)) await store.database.publish(`line ${params.id} given`);
-    return {};
-  });
-
   addRoute(app, deskRoutes.getLevel, async ({ params }) => {
     const seat = await store.seatBy('id', params.id);
     if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');

@@ -41,7 +41,7 @@ interface Workplace {
 async function findDesk(services: ServerServices, seat: SeatIn<Lab>): Promise<Workplace> {
   const { store } = services;
   const lab = await personalize(services, seat);
-  const member = isTeamLab(lab) ? await findMember(store.db, 'id', seat.id) : undefined;
+  const member = isTeamLab(lab) ? await findMember(store.db, seat.id) : undefined;
   const desk = member && (await store.seatBy('id', member.team));
   if (!desk) return { lab, desk: seat };
   const attendance = fromJson(member.attendance);

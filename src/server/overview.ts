@@ -8,6 +8,7 @@ import {
   type InjectableFault,
   type ReportedDeskState,
 } from '#classroom';
+import { readRequestedNames } from './admission/seat-requests.ts';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { isRunInProgress } from './command-recipients.ts';
@@ -33,17 +34,17 @@ export class ClassOverviewService {
    * returned with its previous results and `isVerifying`.
    */
   async desks(classId: string, maxWaitMs?: number): Promise<readonly DeskOverview[]> {
-    const [seats, states, requested] = await Promise.all([
+    const [seats, states, isRequested] = await Promise.all([
       listDeskSeats(this.store, classId),
       this.store.states(classId),
-      this.store.requestedSeats(classId),
+      readRequestedNames(this.store.db, classId),
     ]);
     const isSlow = seats.some((seat) => isLabSeat(seat) && getLabActivity(seat.class).isSlowToVerify);
     const waitMs = maxWaitMs ?? (isSlow ? this.attempts.waitMs : undefined);
     const deadline = waitMs === undefined ? [] : [sleep(waitMs, null, { ref: false })];
     const desks = seats.map(async (seat) => {
       const state = states.get(seat.id);
-      const isAskedFor = requested.has(seat.id);
+      const isAskedFor = isRequested(seat.name);
       if (state === undefined || !isLabSeat(seat)) return { ...deskOf(seat, state, []), isAskedFor };
       const verified = await Promise.race([this.attempts.verifyThrough(seat, state), ...deadline]);
       const attempts = (verified ?? this.attempts.lastKnown(seat)).map((one) =>

@@ -9,6 +9,10 @@ export const hashToken = (token: string): string => createHash('sha256').update(
 /** The exclusive upper bound for seeds, which keeps them short enough to read aloud. */
 export const SEED_UPPER_BOUND = 1_000_000;
 
+/** Derives an unsigned 32-bit seed from a secret value. */
+export const deriveSeed = (secret: string): number =>
+  createHash('sha256').update(secret).digest().readUInt32BE();
+
 /** Generates a six-digit PIN. */
 export const newPin = (): string => String(randomInt(1_000_000)).padStart(6, '0');
 

@@ -4,7 +4,6 @@ import {
   BYTES_PER_MB,
   changeImpactSchema,
   classFindingsSchema,
-  classLockRequestSchema,
   classRecordSchema,
   courseActivitySchema,
   gradebookSchema,
@@ -41,7 +40,6 @@ export const classRoutes = {
     }),
   }),
   remove: route('DELETE', '/class/trainer/classes/:id'),
-  setAdmission: route('POST', '/class/trainer/classes/:id/admission', { body: classLockRequestSchema }),
   setRetention: route('POST', '/class/trainer/classes/:id/retention', { body: retentionRequestSchema }),
   getDamage: route('GET', '/class/trainer/damage', {
     response: readonlyObject({

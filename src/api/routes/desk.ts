@@ -33,8 +33,6 @@ export type SeatLog = z.infer<typeof seatLogSchema>;
 
 /** The instructor's routes for one trainee's seat. */
 export const deskRoutes = {
-  grantRequest: route('POST', '/class/trainer/seats/:id/give'),
-  denyRequest: route('POST', '/class/trainer/seats/:id/deny'),
   renewControl: route('POST', '/class/trainer/seats/:id/control'),
   rename: route('POST', '/class/trainer/seats/:id/name', { body: seatNameRequestSchema }),
   adjust: route('POST', '/class/trainer/seats/:id/adjustments/:activity', { body: adjustmentSchema }),

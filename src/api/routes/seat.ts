@@ -42,7 +42,6 @@ export interface SeatResponse
 
 type SeatReply =
   | SeatResponse
-  | { readonly waits: true }
   | { readonly isExam: true; readonly coursePin?: string | undefined }
   | { readonly isCourse: true };
 
@@ -52,5 +51,10 @@ export const seatRoutes = {
   getGrading: route('GET', '/class/seat/grading', { response: gradingOutlookSchema }),
   getResult: route('GET', '/class/seat/result', { response: ownResultSchema }),
   rename: route('POST', '/class/seat/name', { body: seatNameRequestSchema }),
+  signOut: route('DELETE', '/class/seat/session'),
+  /** Takes the token of a request for admission. `token` is the seat's, once the instructor has agreed. */
+  getRequest: route('GET', '/class/seat/request', {
+    response: readonlyObject({ number: z.string(), token: z.nullable(z.string()) }),
+  }),
   cancelRequest: route('DELETE', '/class/seat/request'),
 };

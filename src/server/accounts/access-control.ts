@@ -53,6 +53,7 @@ function createGuards(accounts: InstructorAccounts, store: ClassStore): Readonly
     account: anyInstructor,
     damage: anyInstructor,
     password: anyInstructor,
+    addresses: anyInstructor,
     catalog: anyInstructor,
     proofs: anyInstructor,
     // Classes share levels, so this route searches only the instructor's own classes.

@@ -6,8 +6,13 @@ import type { SqlRow } from '../store/database.ts';
 import { MIGRATIONS } from '../store/migrate.ts';
 import { CLASS_TABLES } from '../store/tables.ts';
 
+/** The tables of a class that an archive contains. Credentials are left out. */
+export const ARCHIVED_CLASS_TABLES = CLASS_TABLES.filter(
+  (table) => table !== 'seat_sessions' && table !== 'seat_requests',
+);
+
 /** The tables that an archive contains. Accounts, server settings and LTI links are not among them. */
-export const ARCHIVE_TABLES = ['classes', 'levels', ...CLASS_TABLES] as const;
+export const ARCHIVE_TABLES = ['classes', 'levels', ...ARCHIVED_CLASS_TABLES] as const;
 export type ArchiveTable = (typeof ARCHIVE_TABLES)[number];
 
 /** Rows by table. The first row of `classes` is the archived course, class or exam session. */

@@ -78,7 +78,7 @@ async function loadArchive(
   if (existing !== null) return { root: existing, isNew: false };
   // A load that fills the disk would stop every class. Indexes take up to as much room as the rows.
   await store.database.requireSpace(2 * content.length);
-  const destination = { id, ownership, tokenOf: (seat: string) => courses.roster.tokenOf(seat) };
+  const destination = { id, ownership, keyOf: (seat: string) => courses.roster.keyOf(seat) };
   const rows = await readRows(services, content);
   const stored = await storeArchive(store, await readOrReject(() => relocateRows(rows, destination)));
   const { root } = stored;

@@ -4,8 +4,7 @@ import { loadActivities } from '../course/course-record.ts';
 import { yieldIfBusy } from '../event-loop.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { type SqlRow, selectRows } from '../store/database.ts';
-import { CLASS_TABLES } from '../store/tables.ts';
-import { ARCHIVE_TABLES, type ArchiveRows } from './archive-records.ts';
+import { ARCHIVE_TABLES, ARCHIVED_CLASS_TABLES, type ArchiveRows } from './archive-records.ts';
 
 const changeJson = (text: unknown, change: object): string =>
   JSON.stringify({ ...JSON.parse(String(text)), ...change });
@@ -16,7 +15,7 @@ const REDACTIONS: Partial<Record<string, (row: SqlRow) => SqlRow>> = {
     ...row,
     settings: changeJson(settings, { owner: undefined, parent: undefined }),
   }),
-  seats: ({ token: _token, asks: _asks, ...row }) => row,
+  seats: ({ token: _token, asks: _asks, code_salt: _salt, ...row }) => row,
   exams: ({ settings, ...row }) => ({ ...row, settings: changeJson(settings, { password: '' }) }),
 };
 
@@ -30,7 +29,9 @@ export async function exportRecords(store: ClassStore, root: AnyClass): Promise<
     selectRows('classes', 'id', root.kind === 'course' ? root.activities : []),
     selectRows('levels', 'hash', labs.map(getLevelStorageKey)),
     selectRows('seats', 'class', ids),
-    ...CLASS_TABLES.filter((table) => table !== 'seats').map((table) => selectRows(table, 'class', ids)),
+    ...ARCHIVED_CLASS_TABLES.filter((table) => table !== 'seats').map((table) =>
+      selectRows(table, 'class', ids),
+    ),
   ]);
   const tables = new Map<string, SqlRow[]>(ARCHIVE_TABLES.map((table) => [table, []]));
   const seats = new Set<unknown>();

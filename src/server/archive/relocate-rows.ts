@@ -7,8 +7,7 @@ import { mapInSlices, yieldIfBusy } from '../event-loop.ts';
 import { hashToken, newId } from '../secrets.ts';
 import { type ClassRow, fromClassRow } from '../store/class-rows.ts';
 import type { SqlRow, SqlValue } from '../store/database.ts';
-import { CLASS_TABLES } from '../store/tables.ts';
-import { type ArchiveRows, requireValid, sha256 } from './archive-records.ts';
+import { ARCHIVED_CLASS_TABLES, type ArchiveRows, requireValid, sha256 } from './archive-records.ts';
 
 /** A loaded archive is kept for at least this long. */
 const MIN_KEPT_DAYS = 180;
@@ -18,7 +17,7 @@ export interface Destination {
   /** The new ID of the course, class or exam session. */
   readonly id: string;
   readonly ownership: Pick<AnyClass, 'owner'>;
-  readonly tokenOf: (seatId: string) => string;
+  readonly keyOf: (seatId: string) => string;
 }
 
 /** An archive with new IDs. The first class is the one that the others belong to. None has a PIN yet. */
@@ -75,7 +74,7 @@ export async function relocateRows(
   );
   const classes = await mapInSlices(await relocate(archived.classes), parseClassRow);
   const tables: ArchiveRows = {};
-  for (const table of CLASS_TABLES) tables[table] = await relocate(archived[table]);
+  for (const table of ARCHIVED_CLASS_TABLES) tables[table] = await relocate(archived[table]);
   await mapInSlices(tables.seat_levels ?? [], ({ body }) => levelSchema.parse(JSON.parse(String(body))));
   const root = await checkMembership(
     classes.map(({ definition }) => definition),
@@ -88,7 +87,7 @@ export async function relocateRows(
     requireValid(level !== undefined);
     return { ...one, levelDigest: level.hash };
   };
-  const tokenHashOf = (id: unknown) => hashToken(destination.tokenOf(String(id)));
+  const tokenHashOf = (id: unknown) => hashToken(destination.keyOf(String(id)));
   return {
     classes: classes.map(({ definition, orders }) => ({
       definition: withExpiry(withLevel(adopt(definition, root, destination)), keptUntil),
@@ -100,7 +99,6 @@ export async function relocateRows(
       seats: await mapInSlices(tables.seats ?? [], (row) => ({
         ...row,
         token: tokenHashOf(row['id']),
-        asks: null,
       })),
     },
   };

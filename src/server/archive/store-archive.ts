@@ -5,8 +5,12 @@ import { newVerificationCode } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { type Database, inBatches, type Queries, type SqlRow, untyped } from '../store/database.ts';
 import { DetachedRows } from '../store/detached-rows.ts';
-import { CLASS_TABLES } from '../store/tables.ts';
-import { type ArchiveRows, damagedArchiveError, requireValid } from './archive-records.ts';
+import {
+  ARCHIVED_CLASS_TABLES,
+  type ArchiveRows,
+  damagedArchiveError,
+  requireValid,
+} from './archive-records.ts';
 import type { RelocatedArchive } from './relocate-rows.ts';
 
 const MAX_ID_LENGTH = 64;
@@ -51,7 +55,7 @@ export async function storeArchive(store: ClassStore, archive: RelocatedArchive)
 }
 
 async function insertRows(staged: DetachedRows, tables: ArchiveRows): Promise<void> {
-  for (const table of CLASS_TABLES)
+  for (const table of ARCHIVED_CLASS_TABLES)
     for (const rows of inTransactions(tables[table] ?? []))
       await staged.write(async (db) => {
         for (const batch of inBatches(rows, ROWS_PER_STATEMENT))

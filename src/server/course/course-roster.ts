@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import type { Selectable } from 'kysely';
 import {
   adjustActivity,
   hasOwnDesigns,
@@ -10,6 +11,7 @@ import {
   withNameNumber,
 } from '#classroom';
 import { isWorking } from '#exam';
+import { startSession } from '../admission/seat-sessions.ts';
 import { type Activity, type Course, type ExamSession, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
 import { getSittingLimit, listSittings, type Sitting } from '../exam/sittings.ts';
@@ -18,6 +20,7 @@ import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.t
 import { type ClassStore, type Enrollment, type SeatLinks, toNameColumns } from '../store/class-store.ts';
 import { inBatches } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
+import type { Tables } from '../store/tables.ts';
 import { placeInTeams } from '../team/form-teams.ts';
 import { findMember, listTeams } from '../team/team-store.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
@@ -35,7 +38,11 @@ export interface Trainee {
   readonly id: string;
   readonly name: string;
   readonly hasJoined: boolean;
+  /** The personal code. It opens a seat only in a course that is joined by PIN. */
+  readonly code: string;
 }
+
+type TraineeRow = Pick<Selectable<Tables['seats']>, 'id' | 'name' | 'joined' | 'code_salt'>;
 
 /** Numbers the second and later trainees with the same name. */
 export const numberName = (name: string, number: number): string =>
@@ -67,30 +74,49 @@ export class CourseRoster {
     this.secret = secret;
   }
 
-  /** Returns a seat's token. It never changes, so all of a trainee's computers keep their access. */
-  tokenOf(seatId: string): string {
+  /** Returns the part of a seat's token that never changes. It opens the seat only together with a session. */
+  keyOf(seatId: string): string {
     return hashToken(`token ${this.secret} ${seatId}`);
   }
 
-  personalCodeOf(traineeId: string): string {
-    return derivePassword(`code ${this.secret} ${traineeId}`);
-  }
-
-  async list(courseId: string): Promise<readonly Trainee[]> {
-    const rows = await this.store.db
-      .selectFrom('seats')
-      .select(['id', 'name', 'joined'])
-      .where('class', '=', courseId)
+  async list(classId: string): Promise<readonly Trainee[]> {
+    const rows = await this.selectTrainees()
+      .where('class', '=', classId)
       .orderBy('joined')
       .orderBy('id')
       .execute();
-    return rows.map(({ id, name, joined }) => ({ id, name, hasJoined: joined !== NOT_JOINED }));
+    return rows.map((row) => this.toTrainee(row));
   }
 
-  /** Adds a trainee and returns their token. Returns null if the name is taken. */
+  async get(traineeId: string): Promise<Trainee> {
+    const row = await this.selectTrainees().where('id', '=', traineeId).executeTakeFirst();
+    if (row === undefined) throw new HttpError(404, 'noSeat');
+    return this.toTrainee(row);
+  }
+
+  async find(classId: string, name: string): Promise<Trainee | null> {
+    const rows = await this.selectTrainees().where('class', '=', classId).execute();
+    const row = rows.find((one) => toNameKey(one.name) === toNameKey(name));
+    return row === undefined ? null : this.toTrainee(row);
+  }
+
+  private selectTrainees() {
+    return this.store.db.selectFrom('seats').select(['id', 'name', 'joined', 'code_salt']);
+  }
+
+  private toTrainee({ id, name, joined, code_salt: salt }: TraineeRow): Trainee {
+    return {
+      id,
+      name,
+      hasJoined: joined !== NOT_JOINED,
+      code: derivePassword(`code ${this.secret} ${id}${salt}`),
+    };
+  }
+
+  /** Adds a trainee and returns their ID. Returns null if the name is taken. */
   async enroll(courseId: string, name: string): Promise<string | null> {
     const id = newId();
-    return (await this.addSeat({ id, classId: courseId, name })) ? this.tokenOf(id) : null;
+    return (await this.addSeat({ id, classId: courseId, name })) ? id : null;
   }
 
   /** Adds trainees who have not joined yet. Names that are already in the course are skipped. */
@@ -100,7 +126,7 @@ export class CourseRoster {
       .filter((name) => !known.has(toNameKey(name)))
       .map((name) => {
         const id = newId();
-        const token = hashToken(this.tokenOf(id));
+        const token = hashToken(this.keyOf(id));
         return { id, class: courseId, ...toNameColumns(name), token, seed: 0, joined: NOT_JOINED };
       });
     await this.store.db.transaction().execute(async (db) => {
@@ -126,20 +152,29 @@ export class CourseRoster {
     await changeTraineeDetails(this.store.db, courseId, new Map(changes));
   }
 
-  /** Marks a trainee from the roster as joined. Returns false if someone has already joined as them. */
-  async claim(traineeId: string): Promise<boolean> {
-    const { numUpdatedRows } = await this.store.db
+  /** Starts a browser's session, and marks a trainee from the roster as joined. */
+  async signIn(traineeId: string, sessionHash: string): Promise<void> {
+    const { db } = this.store;
+    await startSession(db, traineeId, sessionHash);
+    await db
       .updateTable('seats')
       .set({ joined: Date.now() })
       .where('id', '=', traineeId)
       .where('joined', '=', NOT_JOINED)
-      .executeTakeFirstOrThrow();
-    return numUpdatedRows > 0;
+      .execute();
   }
 
-  async findTraineeId(courseId: string, name: string): Promise<string | null> {
-    const key = toNameKey(name);
-    return (await this.list(courseId)).find((trainee) => toNameKey(trainee.name) === key)?.id ?? null;
+  /**
+   * Returns the session with which an LMS learner opens a seat. All their launches share it until the instructor
+   * signs them out.
+   */
+  async openLmsSession(seatId: string): Promise<string> {
+    const [link] = await listActivitySeats(this.store.db, 'seat', seatId);
+    const trainee = link && (await this.selectTrainees().where('id', '=', link.trainee).executeTakeFirst());
+    if (trainee === undefined) return '';
+    const session = trainee.code_salt && hashToken(`session ${this.secret} ${trainee.code_salt}`);
+    await startSession(this.store.db, trainee.id, hashToken(session));
+    return session;
   }
 
   /**
@@ -169,7 +204,7 @@ export class CourseRoster {
   }
 
   /**
-   * Returns the credentials for a trainee's seat in an activity, and creates the seat if the activity is open.
+   * Returns the PIN and key of a trainee's seat in an activity, and creates the seat if the activity is open.
    * A trainee can return to a closed activity to review their work.
    *
    * @param attempt selects a sitting of a quiz or exam other than the latest one, or starts the next one
@@ -178,7 +213,7 @@ export class CourseRoster {
     trainee: SeatIn<Course>,
     activityId: string,
     attempt?: number,
-  ): Promise<{ readonly pin: string; readonly token: string }> {
+  ): Promise<{ readonly pin: string; readonly key: string }> {
     const activity = await this.store.activityById(activityId);
     if (activity?.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
     const sittings = await listSittings(this.store.db, activityId, trainee.id);
@@ -190,9 +225,9 @@ export class CourseRoster {
     }
     const id = sittings[number - 1]?.seat ?? (await this.getOrAddSeat(trainee, activity, sittings, number));
     const size = activity.kind === 'lab' ? activity.teamSize : undefined;
-    if (size !== undefined && (await findMember(this.store.db, 'id', id)) === undefined)
+    if (size !== undefined && (await findMember(this.store.db, id)) === undefined)
       await placeInTeams(this.store.db, trainee.class, activityId, size, [id]);
-    return { pin: activity.pin, token: this.tokenOf(id) };
+    return { pin: activity.pin, key: this.keyOf(id) };
   }
 
   /** Returns the ID of a trainee's seat in a lab, and creates the seat if necessary. It assigns no team. */
@@ -274,6 +309,8 @@ export class CourseRoster {
       if ((await this.store.classBy('id', course.id)) === null) throw new HttpError(404, 'noClass');
     }
     await insertForSeat(this.store.db, 'activity_seats', seat.id, { trainee: id });
+    // A browser that already has this seat open needs a session from now on.
+    await this.openLmsSession(seat.id);
   }
 
   /** Gives an anonymous LMS learner's gradebook row the name that they chose in an activity. */
@@ -287,7 +324,7 @@ export class CourseRoster {
   }
 
   private addSeat(seat: Pick<SeatIn, 'id' | 'classId' | 'name'>, links: SeatLinks = {}): Promise<boolean> {
-    const tokenHash = hashToken(this.tokenOf(seat.id));
+    const tokenHash = hashToken(this.keyOf(seat.id));
     return this.store.addSeat({ ...seat, seed: randomInt(SEED_UPPER_BOUND) }, tokenHash, Date.now(), links);
   }
 }

@@ -1,16 +1,16 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { classRoutes, courseRoutes, deskRoutes, traineeRoutes } from '#api';
-import { type CourseCatalog, locksAdmissionOnImport } from '#classroom';
+import { type CourseCatalog, formatSeatToken } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
 import { addRoute } from '../add-route.ts';
+import { getSession, requireSeat } from '../admission/seat-sessions.ts';
 import { toClassRecord } from '../class-format.ts';
 import { type Course, isCourseSeat, type SeatIn } from '../class-kinds.ts';
 import { getAuthorship } from '../history/authorship.ts';
 import { withRecordedChanges } from '../history/policy-changes.ts';
 import { removeActivity } from '../history/remove.ts';
 import { getTitlesByLanguage } from '../new-class.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
-import { hashToken } from '../secrets.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { isAwaitedByTeam } from '../team/team-seats.ts';
 import { castVote, findBallot } from '../votes/ballots.ts';
@@ -100,11 +100,7 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 function addRosterRoutes(app: FastifyInstance, { store, courses }: ServerServices): void {
   addRoute(app, courseRoutes.updateRoster, async ({ params, readBody }) => {
     const course = await getEditable(courses, params.id);
-    const {
-      names,
-      details = [],
-      lockAdmission = names.length > 0 && locksAdmissionOnImport(course),
-    } = readBody();
+    const { names, details = [], lockAdmission = names.length > 0 } = readBody();
     await courses.roster.add(course.id, names);
     if (details.length > 0) await courses.roster.changeDetails(course.id, details);
     if (lockAdmission && names.length + details.length > 0) await store.setLocked(course.id, true);
@@ -134,7 +130,7 @@ function buildCatalog({ levels, examSource }: ServerServices): CourseCatalog {
 export function addTraineeCourseRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store, courses } = services;
   const traineeOf = async (request: FastifyRequest): Promise<SeatIn<Course>> => {
-    const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
+    const seat = await requireSeat(store, request);
     if (!isCourseSeat(seat)) throw new HttpError(404, 'noSeat');
     return seat;
   };
@@ -162,6 +158,7 @@ export function addTraineeCourseRoutes(app: FastifyInstance, services: ServerSer
     if (isFollowing && (await courses.roster.isTakingExam(trainee.id)))
       throw new HttpError(409, 'examInProgress');
     if (isFollowing && (await isReportDue(services, trainee.id))) throw new HttpError(409, 'reportDue');
-    return courses.roster.enter(trainee, params.id, attempt);
+    const { pin, key } = await courses.roster.enter(trainee, params.id, attempt);
+    return { pin, token: formatSeatToken(key, getSession(request)) };
   });
 }

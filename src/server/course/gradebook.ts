@@ -92,7 +92,7 @@ export async function buildGradebook(
 /** Builds one trainee's view of their course, with their own deadlines and limits. */
 export async function buildCourseProgress(
   services: ServerServices,
-  { id, name, class: course }: SeatIn<Course>,
+  { id, class: course }: SeatIn<Course>,
 ): Promise<CourseProgress> {
   const { store, courses, exams } = services;
   const historyOf = await readCurrentAdjustments(courses, id);
@@ -114,7 +114,7 @@ export async function buildCourseProgress(
     activities: columns.map(({ activity }) =>
       adjustActivity(activity, historyOf(id, activity.id).at(-1), context.now),
     ),
-    trainee: buildRow(context, { id, name, hasJoined: true }, columns),
+    trainee: buildRow(context, await courses.roster.get(id), columns),
     clock: context.now,
   };
 }
@@ -233,11 +233,15 @@ function getGrade(
   return determineGrade(adjusted, cells.get(trainee) ?? null, history, now, kept);
 }
 
-function buildRow(context: GradebookContext, trainee: Trainee, columns: readonly Column[]): GradebookRow {
-  const { services, course } = context;
+function buildRow(
+  context: GradebookContext,
+  { code: personalCode, ...trainee }: Trainee,
+  columns: readonly Column[],
+): GradebookRow {
+  const { course } = context;
   const cells = columns.map((column) => column.cells.get(trainee.id) ?? null);
   const grades = columns.map((column) => getGrade(context, trainee.id, column));
-  const code = course === null || course.isLms ? '' : services.courses.roster.personalCodeOf(trainee.id);
+  const code = course === null || course.isLms ? '' : personalCode;
   const activities = columns.map(({ activity }) => activity);
   return { ...trainee, code, cells, grades, total: computeTotal(activities, grades) };
 }

@@ -8,11 +8,11 @@ import {
   type OwnResult,
 } from '#classroom';
 import { addRoute } from '../add-route.ts';
+import { requireSeat } from '../admission/seat-sessions.ts';
 import { toClassRecord } from '../class-format.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import { findCourseOf } from '../history/history-store.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
-import { hashToken } from '../secrets.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { buildGradebook, readLabResult } from './gradebook.ts';
 import { withDueReports } from './report-deadline.ts';
@@ -66,7 +66,7 @@ function toOwnResult({ cell, grade: { status, percent } }: LabResult): OwnResult
 /** Adds the route from which a lab shows a trainee their points. */
 export function addOwnResultRoute(app: FastifyInstance, services: ServerServices): void {
   addRoute(app, seatRoutes.getResult, async ({ request }) => {
-    const seat = await services.store.seatBy('token', hashToken(getBearerToken(request)));
+    const seat = await requireSeat(services.store, request);
     if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');
     return toOwnResult(await readLabResult(services, seat));
   });

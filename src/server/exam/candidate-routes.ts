@@ -4,9 +4,10 @@ import type { Seat } from '#classroom';
 import type { HostedExamResult } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { addRoute } from '../add-route.ts';
+import { lockAtFirstStart } from '../admission/lock-at-first-start.ts';
+import { requireSeat } from '../admission/seat-sessions.ts';
 import { type ExamSession, isExamSeat, type SeatIn } from '../class-kinds.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
-import { hashToken } from '../secrets.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
@@ -18,7 +19,7 @@ export function addCandidateRoutes(app: FastifyInstance, services: ServerService
   const { store, exams, grader, getDelay } = services;
   guardAnswerKeys(app, services);
   const seatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
-    const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
+    const seat = await requireSeat(store, request);
     if (!isExamSeat(seat)) throw new HttpError(404, 'noSeat');
     return seat;
   };
@@ -40,7 +41,10 @@ export function addCandidateRoutes(app: FastifyInstance, services: ServerService
     candidateRoutes.getStatus,
     async ({ request }) => (await exams.getProgress(await seatOf(request))).now,
   );
-  addRoute(app, candidateRoutes.begin, async ({ request }) => exams.begin(await seatOf(request)));
+  addRoute(app, candidateRoutes.begin, async ({ request }) => {
+    const seat = await seatOf(request);
+    return exams.begin(seat, () => lockAtFirstStart(store, seat.class));
+  });
   addRoute(app, candidateRoutes.sync, async ({ request, readBody }) => {
     // The time is taken before the first query, which can have to wait.
     const arrivedAt = exams.now() - getDelay();

@@ -8,6 +8,7 @@ import {
 } from '#exam';
 import type { SaveFile } from '#session';
 import { canAccess } from '../accounts/access-control.ts';
+import { readRequestedNames } from '../admission/seat-requests.ts';
 import type { ExamDefinition, ExamSession } from '../class-kinds.ts';
 import { type ClassDraft, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
@@ -64,9 +65,9 @@ export async function getExamSessionOverview(
 ): Promise<ExamSessionOverview> {
   const { id, pin, isLocked, parent } = session;
   const [settings, { exam, stock, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
-  const [seats, requested, records, sittings] = await Promise.all([
+  const [seats, isRequested, records, sittings] = await Promise.all([
     store.seatsOf(id),
-    store.requestedSeats(id),
+    readRequestedNames(store.db, id),
     exams.store.candidates(id),
     listSittings(store.db, id),
   ]);
@@ -87,7 +88,7 @@ export async function getExamSessionOverview(
       id: seat.id,
       name: seat.name,
       ...(own.length > 1 && { attempt: own.findIndex((one) => one.seat === seat.id) + 1 }),
-      isAskedFor: requested.has(seat.id),
+      isAskedFor: isRequested(seat.name),
       now,
       ...(record.lateWork === 'declined' && { isLateWorkDeclined: true }),
       heard: record.heard,

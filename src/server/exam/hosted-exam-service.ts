@@ -192,13 +192,17 @@ export class HostedExamService {
     };
   }
 
-  /** Starts a candidate's exam if the session is open. */
-  async begin(seat: SeatIn<ExamSession>): Promise<OpenExamResponse<CompiledLevel>> {
+  /** Starts a candidate's exam if the session is open. `beforeStart` runs before they can see the paper. */
+  async begin(
+    seat: SeatIn<ExamSession>,
+    beforeStart: () => Promise<void>,
+  ): Promise<OpenExamResponse<CompiledLevel>> {
     const { candidate, settings } = await this.getProgress(seat);
     const [{ begunAt }, { from, until }] = [candidate, settings];
     const now = this.now();
     if (begunAt === null && now < from) throw new HttpError(409, 'examNotOpen');
     if (begunAt === null && now >= until) throw new HttpError(409, 'examClosed');
+    if (begunAt === null) await beforeStart();
     await this.store.begin(seat.id, now);
     return this.seat(seat);
   }

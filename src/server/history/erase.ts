@@ -1,5 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Authorship, HistoryEntry, InstructorCommand, StoredTrainee } from '#classroom';
+import { deleteRequestsFor } from '../admission/seat-requests.ts';
 import { type AnyClass, listClassIds } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';
 import { lockClass } from '../store/class-rows.ts';
@@ -50,8 +51,9 @@ export async function eraseTrainee(
     if (kind === 'activityRemoved') await DetachedRows.waitUntilGone(store.database, activity.id);
   const { ids, teams } = await store.db.transaction().execute(async (db) => {
     await lockClass(db, root.id);
-    if (!(await listStoredTrainees(db, root.id)).some(({ id }) => id === trainee))
-      throw new HttpError(404, 'noSeat');
+    const found = (await listStoredTrainees(db, root.id)).find(({ id }) => id === trainee);
+    if (found === undefined) throw new HttpError(404, 'noSeat');
+    await deleteRequestsFor(db, root.id, found.name);
     // The new entry comes first, so that the numbers of the deleted entries are never used again.
     await appendHistory(db, root.id, { kind: 'traineeErased', ...author });
     await markErasure(db);

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { ltiRoutes } from '#api';
 import type { GradingRule } from '#classroom';
+import { formatSeatToken } from '#classroom';
 import { addRoute } from '../add-route.ts';
 import type { Activity } from '../class-kinds.ts';
 import { getBearerToken, HttpError } from '../requests.ts';
@@ -65,9 +66,10 @@ export function addLinkLaunchRoutes(
     const problem = await findGradePassbackProblem(launch);
     if (problem !== null) warn(problem.logMessage);
     if (launch.role === 'learner') {
-      const token = await assignLtiSeat(context, activity, launch);
+      const key = await assignLtiSeat(context, activity, launch);
       await updateGradebook(context, launch, activity, rule);
-      return `#/class/${activity.pin}?seat=${token}`;
+      const session = await services.courses.roster.openLmsSession(deriveLtiSeatId(activity, launch));
+      return `#/class/${activity.pin}?seat=${formatSeatToken(key, session)}`;
     }
     await lti.instructorLaunched(activity.id, deriveLtiSeatId(activity, launch));
     await services.store.database.publish(RETRY_MESSAGE);

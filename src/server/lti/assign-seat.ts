@@ -23,23 +23,23 @@ export function sanitizeName(given: string): string {
 export const deriveLtiSeatId = (activity: Activity, { user }: LinkLaunch): string =>
   hashToken(JSON.stringify([activity.id, user]));
 
-/** Returns the token for the learner's seat, and creates the seat at their first launch. */
+/** Returns the key of the learner's seat, and creates the seat at their first launch. */
 export async function assignLtiSeat(
   { services, lti, secret }: LtiContext,
   activity: Activity,
   launch: LinkLaunch,
 ): Promise<string> {
   const id = deriveLtiSeatId(activity, launch);
-  // The token is the same for every launch, so the learner's other browsers keep their access.
-  const token = hashToken(`seat ${secret} ${id}`);
-  const tokenHash = hashToken(token);
+  // The key is the same for every launch, so the learner's other browsers keep their access.
+  const key = hashToken(`seat ${secret} ${id}`);
+  const tokenHash = hashToken(key);
   await addSeat(services, activity, { id, name: sanitizeName(launch.name), tokenHash });
   const { client, user: learner, lineItem } = launch;
   await lti.seatLaunched(
     { seat: id, platform: getRegistrationId(client.platform), learner, lineItem },
     { classId: activity.id, tokenHash },
   );
-  return token;
+  return key;
 }
 
 /**

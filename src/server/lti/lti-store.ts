@@ -148,7 +148,7 @@ export class LtiStore {
         .values({ seat, platform, learner, line_item: lineItem, seen: '', result: '', sent: '' })
         .onConflict((conflict) => conflict.column('seat').doUpdateSet({ line_item: lineItem, ...RETRY }))
         .execute();
-      await db.updateTable('seats').set({ token: tokenHash, asks: null }).where('id', '=', seat).execute();
+      await db.updateTable('seats').set({ token: tokenHash }).where('id', '=', seat).execute();
       await postponeExpiry(db, classId);
     });
   }

@@ -182,7 +182,7 @@ export class ClassStore {
     return numUpdatedRows > 0;
   }
 
-  async seatBy(column: 'id' | 'token' | 'asks', value: string): Promise<SeatIn | null> {
+  async seatBy(column: 'id' | 'token', value: string): Promise<SeatIn | null> {
     const row = await this.selectSeats().where(`seats.${column}`, '=', value).executeTakeFirst();
     return row === undefined ? null : fromSeatRow(row);
   }
@@ -217,45 +217,6 @@ export class ClassStore {
       .innerJoin('classes', 'classes.id', 'seats.class')
       .where('seats.id', 'not like', REMOVED_KEY_PATTERN)
       .select(['seats.id', 'seats.class as classId', 'name', 'seed', 'pin', 'created', 'locked', 'settings']);
-  }
-
-  /**
-   * Records another browser's request for the seat with this name. Returns false if there is no such seat.
-   */
-  async requestSeat(classId: string, name: string, tokenHash: string): Promise<boolean> {
-    const { numUpdatedRows } = await this.db
-      .updateTable('seats')
-      .set({ asks: tokenHash })
-      .where('class', '=', classId)
-      .where('called', '=', name.toLowerCase())
-      .executeTakeFirstOrThrow();
-    return numUpdatedRows > 0;
-  }
-
-  /** Moves the seat to the browser that last requested it. Returns false if no request is pending. */
-  async grantSeatRequest(id: string): Promise<boolean> {
-    const { numUpdatedRows } = await this.db
-      .updateTable('seats')
-      .set(({ ref }) => ({ token: ref('asks').$notNull(), asks: null }))
-      .where('id', '=', id)
-      .where('asks', 'is not', null)
-      .executeTakeFirstOrThrow();
-    return numUpdatedRows > 0;
-  }
-
-  async clearSeatRequest(column: 'id' | 'asks', value: string): Promise<void> {
-    await this.db.updateTable('seats').set({ asks: null }).where(column, '=', value).execute();
-  }
-
-  /** Returns the IDs of the seats that another browser has requested. */
-  async requestedSeats(classId: string): Promise<ReadonlySet<string>> {
-    const rows = await this.db
-      .selectFrom('seats')
-      .select('id')
-      .where('class', '=', classId)
-      .where('asks', 'is not', null)
-      .execute();
-    return new Set(rows.map(({ id }) => id));
   }
 
   /** Deletes a seat permanently and without a record. An instructor's removal is in `history/remove.ts`. */

@@ -13,6 +13,7 @@ import { traineeDetailsMigration } from './migrations/010-trainee-details.ts';
 import { votesMigration } from './migrations/011-votes.ts';
 import { teamsMigration } from './migrations/012-teams.ts';
 import { teamActivityMigration } from './migrations/013-team-activity.ts';
+import { admissionMigration } from './migrations/014-admission.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -36,6 +37,7 @@ export const MIGRATIONS: Migrations = {
   '011-votes': votesMigration,
   '012-teams': teamsMigration,
   '013-team-activity': teamActivityMigration,
+  '014-admission': admissionMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

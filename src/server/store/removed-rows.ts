@@ -33,7 +33,7 @@ const KEY_COLUMNS = new Map<KeyedTable, readonly [string, ...string[]]>([
   ...CLASS_TABLES.map((table) => [table, ['class']] as const),
   ...SEAT_TABLES.map((table) => [table, ['class', 'seat']] as const),
   ['activity_seats', ['class', 'seat', 'trainee']],
-  ['seats', ['class', 'id', 'token', 'asks']],
+  ['seats', ['class', 'id', 'token']],
   ['classes', ['id']],
   ['lti_seats', ['seat']],
 ]);

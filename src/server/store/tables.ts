@@ -46,8 +46,10 @@ export interface Tables {
     token: string;
     seed: number;
     joined: number;
-    asks: string | null;
+    code_salt: Generated<string>;
   };
+  seat_sessions: OfSeat & { token: string };
+  seat_requests: { token: string; class: string; name: string; made: number; admitted: string | null };
   activity_seats: OfSeat & { trainee: string };
   trainee_details: OfSeat & { student_id: string; email: string };
   levels: { hash: string; body: Json<CompiledLevel> };
@@ -125,6 +127,7 @@ export interface Tables {
 
 /** Tables that have both a `seat` and a `class` column. */
 export const SEAT_TABLES = [
+  'seat_sessions',
   'activity_seats',
   'trainee_details',
   'seat_levels',
@@ -149,6 +152,7 @@ export const SEAT_TABLES = [
 /** Tables that have a `class` column. */
 export const CLASS_TABLES = [
   ...SEAT_TABLES,
+  'seat_requests',
   'orders',
   'history',
   'polls',

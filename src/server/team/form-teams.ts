@@ -96,7 +96,7 @@ async function requireFreeRole(db: Queries, key: TeamKey) {
 
 /** Gives a restored seat a free role if the instructor has filled its own. Call it within a transaction. */
 export async function resolveRoleConflict(db: Queries, seat: string): Promise<void> {
-  const member = await findMember(db, 'id', seat);
+  const member = await findMember(db, seat);
   if (member === undefined) return;
   await lockTeam(db, member.team);
   if ((await listMembers(db, member)).filter(({ role }) => role === member.role).length === 1) return;

@@ -30,13 +30,13 @@ export async function moveMember(
   const changed = await store.db.transaction().execute(async (db) => {
     await lockClass(db, trainee.classId);
     if (!(await lockClass(db, lab.id))) throw new HttpError(404, 'noClass');
-    const earlier = (await findMember(db, 'id', seat.id))?.team;
+    const earlier = (await findMember(db, seat.id))?.team;
     if (earlier === teamId) return [];
     const team = teamId ?? (await addTeam(db, lab.id, (await listTeams(db, lab.id)).size + 1));
     const teams = earlier === undefined ? [team] : [earlier, team];
     // Uploads lock teams in the same order.
     for (const id of teams.toSorted((a, b) => a.localeCompare(b))) await lockTeam(db, id);
-    const member = await findMember(db, 'id', seat.id);
+    const member = await findMember(db, seat.id);
     if (member !== undefined) {
       await leaveTeam(db, member);
       const move = { from: await readName(db, member.team), to: await readName(db, team) };

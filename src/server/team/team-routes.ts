@@ -3,10 +3,10 @@ import { teamRoutes } from '#api';
 import { type TeamVisit, toCommandAction } from '#classroom';
 import { type Command, isCommandAllowedForActor, parseCommand, simVersion } from '#domain';
 import { addRoute } from '../add-route.ts';
+import { requireSeat } from '../admission/seat-sessions.ts';
 import { isLabSeat } from '../class-kinds.ts';
 import { openLabSeat } from '../lab-seat.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
-import { hashToken } from '../secrets.ts';
+import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import { swapWithLead } from './swap-roles.ts';
 import { announceTeamChange, TeamService } from './team-service.ts';
@@ -17,7 +17,7 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
   const { store } = services;
   const teams = new TeamService(store);
   const memberOf = async (request: FastifyRequest) => {
-    const member = await findMember(store.db, 'token', hashToken(getBearerToken(request)));
+    const member = await findMember(store.db, (await requireSeat(store, request)).id);
     if (member === undefined) throw new HttpError(404, 'noSeat');
     return member;
   };

@@ -23,7 +23,7 @@ const countAttended = ({ attendance }: Member): number => Object.keys(fromJson(a
 
 /** A member who has never attended keeps their own, empty seat. */
 export async function findRunSeat(db: Queries, seat: string): Promise<RunSeat> {
-  const member = await findMember(db, 'id', seat);
+  const member = await findMember(db, seat);
   return member && countAttended(member) > 0
     ? { seat: member.team, attendance: fromJson(member.attendance), activity: fromJson(member.activity) }
     : { seat };

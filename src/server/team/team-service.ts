@@ -175,7 +175,7 @@ async function requireMember<T extends Member>(
 ): Promise<T> {
   const own = members.find((one) => one.seat === seat);
   if (own !== undefined) return own;
-  throw (await findMember(db, 'id', seat)) ? new HttpError(409, 'moved') : new HttpError(404, 'noSeat');
+  throw (await findMember(db, seat)) ? new HttpError(409, 'moved') : new HttpError(404, 'noSeat');
 }
 
 /** Wakes a team's members on all servers. If that fails, they receive the change when their polls time out. */

@@ -20,8 +20,8 @@ const selectMembers = (db: Queries) =>
     .selectAll('member')
     .select(['seats.name', 'teams.version', 'teams.events', 'teams.host']);
 
-export const findMember = (db: Queries, column: 'id' | 'token', value: string) =>
-  selectMembers(db).where(`seats.${column}`, '=', value).executeTakeFirst();
+export const findMember = (db: Queries, seat: string) =>
+  selectMembers(db).where('seats.id', '=', seat).executeTakeFirst();
 
 const byRole = (a: Member, b: Member): number => teamRoles.indexOf(a.role) - teamRoles.indexOf(b.role);
 

@@ -45,6 +45,10 @@ export class CourseClient {
     return this.instructor.request('GET', `trainer/classes/${this.record.id}/gradebook`);
   }
 
+  async codeOf(name: string): Promise<string> {
+    return (await this.gradebook()).rows.find((row) => row.name === name)?.code ?? '';
+  }
+
   impact(change: ProposedChange): Promise<ChangeImpact> {
     return this.instructor.request('POST', `trainer/classes/${this.record.id}/impact`, change);
   }

@@ -1,3 +1,4 @@
+import type { SeatRequest } from '#api';
 import type {
   ClassRecord,
   DeskOverview,
@@ -79,6 +80,26 @@ export class InstructorClient {
       until: Date.now() + 3_600_000,
       ...overrides,
     });
+  }
+
+  async listRequests(classId: string): Promise<readonly SeatRequest[]> {
+    return (await this.request<{ requests: SeatRequest[] }>('GET', `trainer/classes/${classId}/requests`))
+      .requests;
+  }
+
+  /** Answers the given requests for admission, or all that are pending. */
+  async answerRequests(
+    classId: string,
+    isAdmitted: boolean,
+    requests?: readonly SeatRequest[],
+  ): Promise<void> {
+    const ids = (requests ?? (await this.listRequests(classId))).map(({ id }) => id);
+    await this.request('POST', `trainer/classes/${classId}/requests`, { ids, isAdmitted });
+  }
+
+  /** Lets new names join, as after the first start of an exam has locked admission. */
+  async unlock(classId: string): Promise<void> {
+    await this.request('POST', `trainer/classes/${classId}/admission`, { isLocked: false });
   }
 
   getExamSession(classId: string): Promise<ExamSessionOverview> {

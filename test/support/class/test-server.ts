@@ -102,9 +102,12 @@ export async function startTestServer(
   return { ...server, password, url, store, trainer, log };
 }
 
-/** Starts an exam with a fixed seed instead of the server's random one, so that the tasks are reproducible. */
+/**
+ * Starts an exam with a fixed seed instead of the server's random one, so that the tasks are reproducible. It then
+ * unlocks admission, so that a test can add more candidates.
+ */
 export async function startSeededExam(
-  { url, store }: TestServer,
+  { url, store, trainer }: TestServer,
   pin: string,
   name: string,
 ): Promise<Candidate> {
@@ -112,6 +115,7 @@ export async function startSeededExam(
   await candidate.join(pin);
   await store.database.all('update exam_seats set seed = 7 where begun is null');
   await candidate.begin();
+  await trainer.unlock((await store.classBy('pin', pin))?.id ?? '');
   return candidate;
 }
 

@@ -138,8 +138,8 @@ it('a quiz that is reloaded offline still follows its course', async () => {
   // The router reads `location` when it is imported.
   stubBrowser();
   const { findSeat } = await import('../../../src/app/classroom/trainee/find-seat.ts');
-  const { signOutOfCourse } = await import('../../../src/app/classroom/trainee/course-access.ts');
-  onTestFinished(() => signOutOfCourse(store, course.record.pin, []));
+  const { forgetCourse } = await import('../../../src/app/classroom/trainee/course-access.ts');
+  onTestFinished(() => forgetCourse(store));
   network.isOnline = false;
   const requests = vi.fn(fetch);
   vi.stubGlobal('fetch', requests);

@@ -13,13 +13,11 @@ async function startLabWhileAt(hash: string): Promise<string> {
     Response.json(path.endsWith('/current') ? { current } : { pin: LAB_PIN, token: 'seat' }),
   );
   // The router reads `location` when it is imported.
-  const { followCourse, signOutOfCourse } = await import(
-    '../../../src/app/classroom/trainee/course-access.ts'
-  );
+  const { followCourse, forgetCourse } = await import('../../../src/app/classroom/trainee/course-access.ts');
   const storage = createInMemoryStore();
   vi.useFakeTimers();
   onTestFinished(async () => {
-    await signOutOfCourse(storage, COURSE_PIN, []);
+    await forgetCourse(storage);
     vi.useRealTimers();
     vi.unstubAllGlobals();
   });

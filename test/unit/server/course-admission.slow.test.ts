@@ -11,7 +11,8 @@ beforeEach(async () => {
 });
 afterEach(() => server.close());
 
-const join = (name: string) => CourseTrainee.join(server.url, course.record.pin, name);
+const join = async (name: string) =>
+  CourseTrainee.join(server.url, course.record.pin, name, await course.codeOf(name));
 
 it('admits only the roster after an import, unless the instructor keeps admission open', async () => {
   const add = (body: object) => server.trainer.request('POST', `${course.path}/roster`, body);
@@ -33,12 +34,12 @@ it('locks admission on request if an import only adds details, but not if it is 
   expect(await outcomeOf(join('Spare'))).toBe('403 notOnRoster');
 });
 
-it('keeps the admission state of a course from an earlier release', async () => {
+it('also locks a course from an earlier release', async () => {
   await server.store.database.all(
     "update classes set settings = json_remove(settings, '$.course.gradingVersion')",
   );
   await server.trainer.request('POST', `${course.path}/roster`, { names: ['Anna'] });
-  expect(await outcomeOf(join('Guest'))).toBe('ok');
+  expect(await outcomeOf(join('Guest'))).toBe('403 notOnRoster');
 });
 
 it('offers the spelling on the roster only for a whole name, and only on request', async () => {
@@ -50,5 +51,5 @@ it('offers the spelling on the roster only for a whole name, and only on request
   expect(await enter('Chloe Lefevre', true)).toEqual({ code: 'similarName', detail: 'Chloé Lefèvre' });
   for (const response of [await enter('Chloe', true), await enter('Chloe Lefevre')])
     expect(response).toEqual({ code: 'notOnRoster', detail: '' });
-  expect(await enter('chloé lefèvre', true)).toHaveProperty('token');
+  expect(await enter('chloé lefèvre', true)).toEqual({ code: 'needsCode', detail: '' });
 });

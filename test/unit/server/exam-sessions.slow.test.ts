@@ -89,12 +89,15 @@ describe('admission', () => {
   });
 
   it.each(['denied', 'withdrawn'])('leaves the original seat alone when a request is %s', async (how) => {
-    const { pin, anna, row } = await startExamSession();
+    const { id, pin, anna, row } = await startExamSession();
     const other = new InstructorClient(server.url).setToken((await join(pin, 'Anna')).token);
-    const { id, isAskedFor } = await row();
-    await (how === 'denied' ? post(`seats/${id}/deny`) : other.request('DELETE', 'seat/request'));
+    const { isAskedFor } = await row();
+    const requests = await server.trainer.listRequests(id);
+    await (how === 'denied'
+      ? server.trainer.answerRequests(id, false)
+      : other.request('DELETE', 'seat/request'));
     expect([isAskedFor, (await row()).isAskedFor]).toEqual([true, false]);
-    await post(`seats/${id}/give`);
+    await server.trainer.answerRequests(id, true, requests);
     expect([
       await outcomeOf(other.request('GET', 'seat')),
       await outcomeOf(anna.request('GET', 'exam')),

@@ -207,7 +207,7 @@ it("restores saved answers on a second computer and revokes the first computer's
   expect(await rejectionOf(second.begin())).toBe('404 noSeat');
   const [row] = (await getOverview(id)).candidates;
   expect(row?.isAskedFor).toBe(true);
-  await trainer.request('POST', `trainer/seats/${row?.id}/give`);
+  await trainer.answerRequests(id, true);
   const { acts, now: status } = await second.begin();
   expect([acts.length, status.begunAt]).toEqual([32, now]);
   expect(await rejectionOf(first.act(2 * MINUTE, { act: 'finish' }))).toBe('404 noSeat');

@@ -43,7 +43,15 @@ it('handles other events while it builds and sends the rows of a gradebook', asy
   };
   vi.spyOn(performance, 'now').mockImplementation(() => now);
   const code = { toJSON: () => slowly('code') } as never;
-  vi.spyOn(CourseRoster.prototype, 'personalCodeOf').mockImplementation(() => slowly(code));
+  const trainees = names.map((name) => ({
+    id: name,
+    name,
+    hasJoined: false,
+    get code() {
+      return slowly(code);
+    },
+  }));
+  vi.spyOn(CourseRoster.prototype, 'list').mockResolvedValue(trainees);
   onTestFinished(() => void vi.restoreAllMocks());
   expect((await course.gradebook()).rows.map((row) => row.code)).toEqual(names.map(() => 'code'));
   expect(mostSteps).toBeLessThan(names.length / 2);

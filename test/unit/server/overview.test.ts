@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { Desk, type ReportedDeskState } from '#classroom';
 import { ms } from '#kernel';
+import { ClassStore, openSqlite } from '#server';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
 import { nameSubject } from '../../../src/server/course/course-review.ts';
 import { ClassOverviewService } from '../../../src/server/overview.ts';
-import type { ClassStore } from '../../../src/server/store/class-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
 
@@ -22,6 +22,8 @@ function deskAt(now: number, commandAt: number): Desk {
   return desk;
 }
 
+const { db: queries } = await ClassStore.open(openSqlite(':memory:'));
+
 /** Returns the overview for a class with one desk. Use `overrides` to make the desk report a false hash. */
 function overviewOf(current: () => Desk, overrides: () => { readonly hash?: string } = () => ({})) {
   const news = () => current().nextUpdate({ attempt: 1, seq: 0 });
@@ -29,7 +31,7 @@ function overviewOf(current: () => Desk, overrides: () => { readonly hash?: stri
   const store = {
     seatsOf: async () => [{ id: 'a', classId: 'c', name: 'Anna', seed: SEED, class: lab }],
     states: async () => new Map([['a', { ...news(), ...overrides(), seq: news().entries.length }]]),
-    requestedSeats: async () => new Set(),
+    db: queries,
     level: async () => level,
     run: async (_: string, state: ReportedDeskState, after: number) => ({
       ...state,

@@ -72,19 +72,13 @@ describe.each([
     expect(await store.classBy('pin', '123456')).toEqual(lab);
   });
 
-  it.runIf(isAvailable)(
-    'allows one seat per name and transfers it to another browser on approval',
-    async () => {
-      const seat = { id: 's1', classId: 'c1', name: 'Anna', seed: 7 };
-      expect(await store.addSeat(seat, 'first', 1)).toBe(true);
-      expect(await store.addSeat({ ...seat, id: 's2', name: 'ANNA' }, 'second', 2)).toBe(false);
-      await store.requestSeat('c1', 'anna', 'second');
-      expect([...(await store.requestedSeats('c1'))]).toEqual(['s1']);
-      await store.grantSeatRequest('s1');
-      expect(await store.seatBy('token', 'first')).toBeNull();
-      expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, class: lab });
-    },
-  );
+  it.runIf(isAvailable)('allows one seat per name', async () => {
+    const seat = { id: 's1', classId: 'c1', name: 'Anna', seed: 7 };
+    expect(await store.addSeat(seat, 'first', 1)).toBe(true);
+    expect(await store.addSeat({ ...seat, id: 's2', name: 'ANNA' }, 'second', 2)).toBe(false);
+    expect(await store.seatBy('token', 'second')).toBeNull();
+    expect(await store.seatBy('token', 'first')).toMatchObject({ ...seat, class: lab });
+  });
 
   it.runIf(isAvailable)('numbers instructor commands consecutively and ignores duplicates', async () => {
     const order = (id: string) => ({ id, to: 'all', at: null, say: id }) as const;

@@ -7,10 +7,14 @@ import { CertificateSheet } from '../../study/exam/certificate.tsx';
 /** The certificate for a hosted exam. It includes a code and a link for verifying it with the server. */
 export function HostedCertificateSheet({
   code,
+  serverAddress = document.baseURI,
   ...props
-}: Omit<ComponentProps<typeof CertificateSheet>, 'children'> & { readonly code: string }) {
+}: Omit<ComponentProps<typeof CertificateSheet>, 'children'> & {
+  readonly code: string;
+  readonly serverAddress?: string;
+}) {
   const { t } = useTranslation('exam');
-  const address = new URL(hrefOf({ screen: 'certificate', code }), document.baseURI).href;
+  const address = new URL(hrefOf({ screen: 'certificate', code }), serverAddress).href;
   return (
     <CertificateSheet {...props}>
       <p>{t('held.honest')}</p>

@@ -275,11 +275,18 @@ export async function openHostedExamClient(
   const shared = await openHostedExamRecord(storage, pin);
   if (!response.ok && (response.error.code !== 'noServer' || shared.get() === null))
     return err(response.error);
-  if (response.ok && shared.get() === null) {
+  if (response.ok && shared.get()?.token !== token) {
     const { facts, now } = response.value;
-    await shared.change(
-      (current) => current ?? { version: 1, token, facts, now, aheadMs: 0, acts: [], seen: null },
-    );
+    await shared.change((current) => ({
+      version: 1,
+      facts,
+      now,
+      aheadMs: 0,
+      acts: [],
+      seen: null,
+      ...current,
+      token,
+    }));
   }
   const record = shared as CrossTabStore<HostedExamRecord>;
   const paper = await readCachedExamPaper(storage, pin);

@@ -1,3 +1,4 @@
+import { isSameSeat } from '#classroom';
 import type { CandidateExamStatus, ExamDetailsBeforeStart, ExamPaper, TimedExamAction } from '#exam';
 import { isRecord } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -55,7 +56,7 @@ export async function cacheExamPaper(
   await store.write(paperKey(pin), paper);
 }
 
-/** Whether this browser has an exam record for this PIN and token and, if both seeds are known, this seat. */
+/** Whether this browser has an exam record for this PIN, the token's seat and, if both are known, this seed. */
 export async function hasHostedExamRecord(
   store: KeyValueStore,
   pin: string,
@@ -64,12 +65,14 @@ export async function hasHostedExamRecord(
 ): Promise<boolean> {
   const record = await readHostedExamRecord(store, pin);
   const storedSeed = record?.facts.seatSeed ?? seatSeed;
-  return record?.token === token && (seatSeed === undefined || storedSeed === seatSeed);
+  return (
+    record !== null && isSameSeat(record.token, token) && (seatSeed === undefined || storedSeed === seatSeed)
+  );
 }
 
 /**
- * Deletes the local data for a PIN. Used when the token has changed, because the seat was reassigned or the
- * PIN now belongs to a different exam session.
+ * Deletes the local data for a PIN. Used at sign-out, and when the seat was reassigned or the PIN now belongs
+ * to a different exam session.
  */
 export async function deleteHostedExamData(store: KeyValueStore, pin: string): Promise<void> {
   for (const key of await store.keys())

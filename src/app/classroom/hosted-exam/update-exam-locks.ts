@@ -4,6 +4,7 @@ import { apiRequest } from '../../platform/api/api-request.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import type { ExamLock } from '../../platform/store/exam-locks.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
+import { readSeat } from '../../platform/store/stored-seat.ts';
 import { readHostedExamRecord } from './hosted-exam-record.ts';
 
 type ExamLocks = CrossTabStore<readonly ExamLock[]>;
@@ -31,9 +32,10 @@ export async function releaseExamLock(locks: ExamLocks, token: string): Promise<
 /** Takes a removed seat's lock again if the instructor has restored it while its exam is still in progress. */
 export async function restoreExamLock(locks: ExamLocks, storage: KeyValueStore, pin: string): Promise<void> {
   if (locks.get().some((lock) => lock.pin === pin)) return;
-  const record = await readHostedExamRecord(storage, pin);
+  const [record, stored] = [await readHostedExamRecord(storage, pin), await readSeat(storage, pin)];
   if (record === null) return;
-  const { token, facts } = record;
+  const { facts } = record;
+  const { token } = stored ?? record;
   const status = await apiRequest(candidateRoutes.getStatus(), { token, timeoutMs: STATUS_TIMEOUT_MS });
   const seat = { pin, token, coursePin: facts.coursePin, isQuiz: isQuiz(facts.exam) };
   if (status.ok) await updateExamLock(locks, seat, status.value);

@@ -8,13 +8,14 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { formatDateTime } from '../trainee/activity-text.ts';
-import { AdmissionControls } from './admission.tsx';
+import { AdmissionLock } from './admission/admission-lock.tsx';
+import { AdmissionRequests } from './admission/admission-requests.tsx';
+import { FirewallHelp } from './admission/firewall-help.tsx';
 import { ClassDesigns } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { type ClosedDesk, describeClosedDesk, findPassedCutoff } from './closed-desk.ts';
 import { DeskTable } from './desk-table.tsx';
-import { FirewallHelp } from './firewall-help.tsx';
 import { HistoryButton } from './history/history-dialog.tsx';
 import { useInstructorQuery } from './instructor-api.ts';
 import { UndeliveredGradesNotice } from './lms/undelivered-grades.tsx';
@@ -43,13 +44,10 @@ export function ClassDashboard({
         <FirewallHelp joined={snapshot.desks.length} />
         <ApiErrorNotice problem={problem} />
         {parent === undefined && <UndeliveredGradesNotice classId={snapshot.class.id} />}
+        <AdmissionRequests classId={parent?.courseId ?? snapshot.class.id} />
         <ClassToolbar snapshot={snapshot} seats={seats} />
         {parent === undefined && (
-          <AdmissionControls
-            classId={snapshot.class.id}
-            isLocked={snapshot.class.isLocked === true}
-            seats={snapshot.desks}
-          />
+          <AdmissionLock classId={snapshot.class.id} isLocked={snapshot.class.isLocked === true} />
         )}
         {cutoff === undefined ? <Desks {...selection} /> : <GradedDesks {...selection} cutoff={cutoff} />}
         <div className="class-tools class-footer">

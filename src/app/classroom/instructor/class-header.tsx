@@ -1,9 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import type { ClassSnapshot } from '#api';
 import { selectTranslation } from '#i18n';
-import { hrefOf } from '../../platform/routes/route.ts';
 import { CopyButton } from '../../shell/controls/copy-button.tsx';
+import { SelectField } from '../../shell/controls/field.tsx';
 import { QrCode } from '../../shell/qr-code.tsx';
+import { formatJoinLink } from '../trainee/join-link.ts';
+import { useJoinAddress } from './admission/use-join-address.ts';
 
 /** Shows how to join the class: the URL, the PIN, and a link and a QR code that contain both. */
 export function JoinDetailsHeader(props: {
@@ -18,7 +20,8 @@ export function JoinDetailsHeader(props: {
 }) {
   const { t } = useTranslation('class');
   const { title, pin, subject, attendance } = props;
-  const address = new URL(hrefOf({ screen: 'class', pin }), document.baseURI).href;
+  const { address, choices, select } = useJoinAddress();
+  const link = address === null ? null : formatJoinLink(address, pin);
   return (
     <header className="class-head">
       <div>
@@ -30,12 +33,27 @@ export function JoinDetailsHeader(props: {
       <dl className="class-way">
         <div>
           <dt>{t('desk.address')}</dt>
-          <dd>{new URL('.', document.baseURI).href}</dd>
-          {!props.isProjected && (
-            <dd className="class-link">
-              <CopyButton size="small" text={address}>
+          <dd>{address}</dd>
+          {!props.isProjected && link !== null && (
+            <dd className="class-link app-row">
+              <CopyButton size="small" text={link}>
                 {t('desk.copyLink')}
               </CopyButton>
+              {choices.length > 1 && (
+                <SelectField
+                  label={t('desk.adapter')}
+                  isInline
+                  value={address ?? ''}
+                  options={choices.map(({ url, adapter, isVirtual }) => ({
+                    id: url,
+                    label: t(isVirtual ? 'desk.virtualAdapter' : 'desk.realAdapter', {
+                      adapter,
+                      host: new URL(url).hostname,
+                    }),
+                  }))}
+                  onChange={select}
+                />
+              )}
             </dd>
           )}
         </div>
@@ -46,7 +64,7 @@ export function JoinDetailsHeader(props: {
           </dd>
         </div>
       </dl>
-      <QrCode text={address} label={t('desk.code', { address })} />
+      {link !== null && <QrCode text={link} label={t('desk.code', { address: link })} />}
     </header>
   );
 }

@@ -19,6 +19,7 @@ import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 import { YearClassDebrief } from './year-class-debrief.tsx';
 
 const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
+const SlipsPage = lazyView(async () => (await import('./admission/slips-page.tsx')).SlipsPage);
 const PresenterPage = lazyView(async () => (await import('./presenter/presenter-page.tsx')).PresenterPage);
 
 /** Shows the page that `view` selects for a class, course or exam session. */
@@ -40,6 +41,7 @@ export function ClassViewRouter({
   if (view === 'teach' || view === 'people' || view === 'grades')
     return <CourseDashboard courseId={classId} page={view} />;
   if (view === 'presenter') return <PresenterPage courseId={classId} />;
+  if (view === 'slips') return <SlipsPage courseId={classId} />;
   if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };

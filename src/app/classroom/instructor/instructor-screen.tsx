@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
 import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { AtOwnAddress } from './admission/own-address.tsx';
 import { ClassViewRouter } from './class-pages.tsx';
 import { InstructorHomePage } from './instructor-home-page.tsx';
 import { InstructorSession, SignInForm } from './instructor-session.tsx';
@@ -24,14 +25,17 @@ export function InstructorScreen({
     </div>
   );
   return (
-    <InstructorSession loading={<LoadingScreen />} signIn={signIn}>
-      {(onToken) =>
-        classId === null ? (
-          <InstructorHomePage onToken={onToken} />
-        ) : (
-          <ClassViewRouter key={classId} classId={classId} view={view} />
-        )
-      }
-    </InstructorSession>
+    <AtOwnAddress>
+      {' '}
+      <InstructorSession loading={<LoadingScreen />} signIn={signIn}>
+        {(onToken) =>
+          classId === null ? (
+            <InstructorHomePage onToken={onToken} />
+          ) : (
+            <ClassViewRouter key={classId} classId={classId} view={view} />
+          )
+        }
+      </InstructorSession>
+    </AtOwnAddress>
   );
 }

@@ -6,6 +6,7 @@ import { ADMINISTRATOR_NAME } from '#classroom';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { INSTRUCTOR_TOKEN_KEY } from '../../platform/api/instructor-token.ts';
+import { isFromClassServer } from '../../platform/routes/page-host.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { InputField } from '../../shell/controls/field.tsx';
@@ -53,7 +54,23 @@ export function InstructorSession(props: {
   );
 }
 
-export function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) {
+interface SignInFormProps {
+  readonly onToken: (token: string) => void;
+}
+
+/** Asks for the password, unless it would cross the network in plain text. */
+export function SignInForm(props: SignInFormProps) {
+  const { t } = useTranslation('class');
+  const isRefused = useResolvedValue(async () => {
+    if (location.protocol === 'https:' || !isFromClassServer()) return false;
+    const options = await apiRequest(publicRoutes.getSignInOptions());
+    return options.ok && !options.value.allowsHttp;
+  }, 'sign-in');
+  if (isRefused === null) return null;
+  return isRefused ? <p className="app-notice">{t('error.insecureSignIn')}</p> : <PasswordForm {...props} />;
+}
+
+function PasswordForm({ onToken }: SignInFormProps) {
   const { t } = useTranslation(['class', 'courses']);
   const [problem, setProblem] = useState<ApiError | null>(null);
   const field = useRef<HTMLInputElement>(null);

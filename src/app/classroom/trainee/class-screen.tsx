@@ -5,6 +5,7 @@ import { lazyView } from '#ui';
 import { closeGame } from '../../game/run-actor.ts';
 import { usePolling } from '../../platform/api/use-polling.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
+import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
@@ -14,6 +15,7 @@ import { findRemainingCourse, type RemainingCourse } from './course-access.ts';
 import { CoursePage } from './course-page.tsx';
 import { abandonSeat, type FoundSeat, findSeat } from './find-seat.ts';
 import { JoinForm } from './join-form.tsx';
+import { parseSlip } from './join-link.ts';
 import { renderLtiLaunchPage } from './lti-launch.tsx';
 import { SeatScreen } from './seat-pages.tsx';
 import { DEBRIEF_PAGE } from './seat-request.ts';
@@ -36,6 +38,17 @@ interface TraineeClassScreenProps {
 
 /** The trainee's view of a class. LTI launches also redirect here, with a seat token or an error code. */
 export function TraineeClassScreen({ pin, path }: TraineeClassScreenProps) {
+  const slip = parseSlip(location.hash);
+  // Replacing the address removes the personal code from it.
+  if (slip !== null)
+    return (
+      <JoinForm
+        key={location.hash}
+        pin={pin}
+        slip={slip}
+        onJoined={() => navigate({ screen: 'class', pin }, 'replace')}
+      />
+    );
   return renderLtiLaunchPage(pin) ?? <SeatView key={pin} pin={pin} path={path} />;
 }
 
@@ -77,13 +90,14 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
     case 'course':
       return <CoursePage pin={pin ?? ''} token={entry.token} onSeatLost={enterAgain} />;
     case 'join':
-      return <JoinForm pin={pin} onJoined={enterAgain} />;
+      return <JoinForm pin={pin} isSignedOut={entry.isSignedOut === true} onJoined={enterAgain} />;
     case 'waits':
     case 'denied':
     case 'noServer':
       return (
         <Waiting
           kind={entry.kind}
+          number={entry.kind === 'waits' ? entry.number : ''}
           onOther={() => pin !== null && void abandonSeat(services, pin).then(enterAgain)}
         />
       );
@@ -98,9 +112,11 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
 
 function Waiting({
   kind,
+  number,
   onOther,
 }: {
   readonly kind: 'waits' | 'denied' | 'noServer';
+  readonly number: string;
   readonly onOther: () => void;
 }) {
   const { t } = useTranslation('class');
@@ -112,6 +128,7 @@ function Waiting({
       actions={<ActionButton onPress={onOther}>{t('join.other')}</ActionButton>}
     >
       <p>{t(`join.${kind}`)}</p>
+      {number !== '' && <p className="class-request-number">{t('join.number', { number })}</p>}
       <p role="status">{t(kind === 'denied' ? 'join.deniedHint' : 'join.asking')}</p>
     </NoticePage>
   );

@@ -1,4 +1,5 @@
 import { type CourseStatus, traineeRoutes } from '#api';
+import { SIGNED_OUT } from '#classroom';
 import { type ApiError, apiRequest } from '../../platform/api/api-request.ts';
 import { parseRoute, type Route } from '../../platform/routes/route.ts';
 import { currentRoute, navigate } from '../../platform/routes/use-route.ts';
@@ -6,7 +7,6 @@ import type { AppServices } from '../../platform/services.ts';
 import { createStore } from '../../platform/store/external-store.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import {
-  deleteStoredSeat,
   LAST_COURSE_KEY,
   readLastCoursePin,
   readSeat,
@@ -28,7 +28,7 @@ export const isShowingResult = createStore(false);
 /** A course that a trainee is still in after losing their seat in one of its activities. */
 export interface RemainingCourse {
   readonly pin: string;
-  readonly status: 'workRemoved' | 'activityRemoved' | 'workRestored';
+  readonly status: 'workRemoved' | 'activityRemoved' | 'workRestored' | 'signedOut';
 }
 
 /** Returns null unless the lost seat with this PIN belonged to a course that the trainee can still open. */
@@ -43,7 +43,7 @@ export async function findRemainingCourse(
   const seat = pin === null ? null : await readSeat(storage, pin);
   if (pin === null || seat === null) return null;
   const course = await fetchCourseProgress(services, seat.token);
-  if (!course.ok) return null;
+  if (!course.ok) return course.error.detail === SIGNED_OUT ? { pin, status: 'signedOut' } : null;
   const index = course.value.activities.findIndex((one) => one.pin === activityPin);
   if (index >= 0) return { pin, status: course.value.trainee.cells[index] ? 'workRestored' : 'workRemoved' };
   return parentPin === undefined ? null : { pin, status: 'activityRemoved' };
@@ -106,7 +106,10 @@ function pollCurrentActivity(
   const poll = async () => {
     const token = (await readSeat(storage, coursePin))?.token ?? '';
     const response = await apiRequest(traineeRoutes.getCourseStatus(), { token });
-    if (!response.ok) return response.error.code === 'noSeat' ? forgetCourse(storage) : undefined;
+    if (!response.ok) {
+      const { code, detail } = response.error;
+      return code === 'noSeat' && detail !== SIGNED_OUT ? forgetCourse(storage) : undefined;
+    }
     const { current, ballot, isAwaited = false } = response.value;
     const route = currentRoute();
     const isInCourse = isCoursePage(route);
@@ -128,18 +131,8 @@ function pollCurrentActivity(
   };
 }
 
-async function forgetCourse(storage: KeyValueStore): Promise<void> {
+export async function forgetCourse(storage: KeyValueStore): Promise<void> {
   followed?.stop();
   followed = null;
   await storage.remove(LAST_COURSE_KEY);
-}
-
-/** Removes the trainee's access to a course and its activities from this browser. */
-export async function signOutOfCourse(
-  storage: KeyValueStore,
-  coursePin: string,
-  activityPins: readonly string[],
-) {
-  await forgetCourse(storage);
-  for (const pin of [coursePin, ...activityPins]) await deleteStoredSeat(storage, pin);
 }

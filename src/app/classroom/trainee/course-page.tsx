@@ -5,25 +5,18 @@ import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useServices } from '../../platform/services.ts';
-import { ActionButton } from '../../shell/controls/button.tsx';
-import { Card, SectionCard } from '../../shell/controls/card.tsx';
-import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ActivityItem, RowButton } from './activity-item.tsx';
 import { ActivityResult } from './activity-result.tsx';
 import { getActivityStage } from './activity-stage.ts';
-import {
-  formatPercentage,
-  formatPersonalCode,
-  listSettingTexts,
-  type NamedActivity,
-  withNames,
-} from './activity-text.ts';
-import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
+import { formatPercentage, listSettingTexts, type NamedActivity, withNames } from './activity-text.ts';
+import { enterActivity, followCourse } from './course-access.ts';
 import { describeSittings, SittingButtons } from './exam-sittings.tsx';
 import { fetchCourseProgress } from './fetch-course-progress.ts';
 import { listGradeNotes } from './grade-text.ts';
 import { IntroductionLink } from './introduction-link.tsx';
+import { PersonalCode } from './personal-code.tsx';
 import { TotalBreakdown } from './total-breakdown.tsx';
 
 const POLL_MS = 3000;
@@ -138,34 +131,5 @@ function TraineeActivity(props: {
         />
       )}
     </ActivityItem>
-  );
-}
-
-function PersonalCode(props: {
-  readonly progress: CourseProgress;
-  readonly pin: string;
-  readonly onSignedOut: () => void;
-}) {
-  const { t } = useTranslation('courses');
-  const { storage } = useServices();
-  const [isConfirming, setConfirming] = useState(false);
-  const { trainee, activities } = props.progress;
-  const code = formatPersonalCode(trainee.code);
-  const pins = activities.map(({ pin }) => pin);
-  return (
-    <SectionCard className="class-form course-code" title={t('code.yours')}>
-      <code>{code}</code>
-      <p>{t('code.hint', { name: trainee.name, pin: props.pin })}</p>
-      <ActionButton onPress={() => setConfirming(true)}>{t('code.signOut')}</ActionButton>
-      {isConfirming && (
-        <ConfirmDialog
-          title={t('code.signOutTitle')}
-          body={t('code.signOutBody', { code })}
-          confirm={t('code.signOut')}
-          onConfirm={() => void signOutOfCourse(storage, props.pin, pins).then(props.onSignedOut)}
-          onCancel={() => setConfirming(false)}
-        />
-      )}
-    </SectionCard>
   );
 }

@@ -1,12 +1,12 @@
 import { type SeatResponse, seatRoutes } from '#api';
-import type { DisconnectReason } from '#classroom';
+import { type DisconnectReason, isSameSeat, SIGNED_OUT } from '#classroom';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
 import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
 import { readHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import { followCourse } from './course-access.ts';
-import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
+import { type AdmissionStatus, cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
 
 /** A seat in a lab. The response is null if the server cannot be reached but the run is stored locally. */
 export interface LabSeat {
@@ -19,18 +19,20 @@ export type FoundSeat =
   | LabSeat
   | { readonly kind: 'exam'; readonly token: string }
   | { readonly kind: 'course'; readonly token: string }
-  /** This browser has not joined the class yet. */
-  | { readonly kind: 'join' }
-  /** The name is in use, and the instructor has not yet approved this browser's request for the seat. */
-  | { readonly kind: 'waits' }
-  | { readonly kind: 'denied' }
+  /** This browser has not joined the class yet, or its session has ended. */
+  | { readonly kind: 'join'; readonly isSignedOut?: true }
+  | AdmissionStatus
   | { readonly kind: 'noServer' }
   | { readonly kind: 'over'; readonly why: DisconnectReason };
+
+/** A course's own seat stores only its token, whereas an activity also stores its lab or its exam. */
+const isActivitySeat = async (storage: KeyValueStore, pin: string): Promise<boolean> =>
+  (await readSeat(storage, pin))?.seat != null || (await readHostedExamRecord(storage, pin)) !== null;
 
 /** Looks up this browser's seat. If the server cannot be reached, local data decides. */
 export async function findSeat(storage: KeyValueStore, pin: string): Promise<FoundSeat> {
   const request = await fetchSeatRequestStatus(storage, pin);
-  if (request !== null) return { kind: request };
+  if (request !== null) return request;
   const stored = await readSeat(storage, pin);
   if (stored === null) return { kind: 'join' };
   const { token } = stored;
@@ -40,13 +42,16 @@ export async function findSeat(storage: KeyValueStore, pin: string): Promise<Fou
   };
   const reply = await apiRequest(seatRoutes.open(), { token });
   if (!reply.ok) {
+    if (reply.error.detail === SIGNED_OUT)
+      return (await isActivitySeat(storage, pin))
+        ? { kind: 'over', why: 'unknown' }
+        : { kind: 'join', isSignedOut: true };
     if (reply.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
     const exam = await readHostedExamRecord(storage, pin);
-    if (exam?.token === token) return openExam(exam.facts.coursePin);
+    if (exam !== null && isSameSeat(exam.token, token)) return openExam(exam.facts.coursePin);
     return stored.run === null ? { kind: 'noServer' } : { kind: 'lab', response: null };
   }
   const { value } = reply;
-  if ('waits' in value) return { kind: 'waits' };
   if ('isCourse' in value) return { kind: 'course', token };
   return 'isExam' in value ? openExam(value.coursePin) : { kind: 'lab', response: value };
 }

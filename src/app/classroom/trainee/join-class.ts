@@ -11,7 +11,7 @@ import { readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
  */
 const requestKey = (pin: string): string => `seat-request:${pin}`;
 
-/** Joins a class, or requests the seat if the name is taken. A returning trainee can rejoin offline. */
+/** Joins a class, or asks the instructor for admission. A returning trainee can rejoin offline. */
 export async function joinClass({ storage }: AppServices, request: JoinRequest) {
   const { pin, name } = request;
   const stored = await readSeat(storage, pin);
@@ -26,6 +26,11 @@ export async function joinClass({ storage }: AppServices, request: JoinRequest) 
   return response;
 }
 
+/** `number` identifies the request to the instructor. It is empty while the server cannot be reached. */
+export type AdmissionStatus =
+  | { readonly kind: 'waits'; readonly number: string }
+  | { readonly kind: 'denied' };
+
 /**
  * Asks the server whether this browser's seat request is pending or denied. Returns null if there is no
  * request, or if it has been granted, in which case the seat token is stored.
@@ -33,14 +38,16 @@ export async function joinClass({ storage }: AppServices, request: JoinRequest) 
 export async function fetchSeatRequestStatus(
   storage: KeyValueStore,
   pin: string,
-): Promise<'waits' | 'denied' | null> {
-  const token = await storage.read(requestKey(pin));
-  if (typeof token !== 'string') return null;
-  const response = await apiRequest(seatRoutes.open(), { token });
-  if (!response.ok) return response.error.code === 'noSeat' ? 'denied' : 'waits';
-  if ('waits' in response.value) return 'waits';
+): Promise<AdmissionStatus | null> {
+  const requestToken = await storage.read(requestKey(pin));
+  if (typeof requestToken !== 'string') return null;
+  const response = await apiRequest(seatRoutes.getRequest(), { token: requestToken });
+  if (!response.ok)
+    return response.error.code === 'noSeat' ? { kind: 'denied' } : { kind: 'waits', number: '' };
+  const { number, token } = response.value;
+  if (token === null) return { kind: 'waits', number };
   await storeSeatToken(storage, pin, token);
-  await storage.remove(requestKey(pin));
+  await cancelSeatRequest(storage, pin);
   return null;
 }
 

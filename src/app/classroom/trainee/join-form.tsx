@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { JoinRequest } from '#classroom';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
 import { isFromClassServer } from '../../platform/routes/page-host.ts';
@@ -13,22 +14,36 @@ import { Form } from '../../shell/controls/form.tsx';
 import { PrivacyButton } from '../../shell/privacy-button.tsx';
 import { useCourseRoute } from '../../shell/use-course-route.ts';
 import { joinClass } from './join-class.ts';
+import type { Slip } from './join-link.ts';
 
 /** The error codes with which the server asks for a secret. */
 type SecretKind = 'needsPassword' | 'needsCode';
 
+/** The errors that the instructor's admission overcomes. */
+const ADMISSIBLE = ['needsCode', 'wrongCode', 'notOnRoster', 'admissionLocked'];
+
+interface JoinFormProps {
+  readonly pin: string | null;
+  /** Fills in the form and submits it. */
+  readonly slip?: Slip;
+  readonly isSignedOut?: boolean;
+  readonly onJoined: () => void;
+}
+
 /** Prompts for a PIN and a name, and for an exam password or a personal code if the server requires one. */
-export function JoinForm({ pin, onJoined }: { readonly pin: string | null; readonly onJoined: () => void }) {
+export function JoinForm({ pin, slip, isSignedOut, onJoined }: JoinFormProps) {
   const { t } = useTranslation('class');
   const services = useServices();
   const [problem, setProblem] = useState<ApiError | null>(null);
   const [isSubmitting, setSubmitting] = useState(false);
-  const [secret, setSecret] = useState<SecretKind | null>(null);
+  const [secret, setSecret] = useState<SecretKind | null>(slip ? 'needsCode' : null);
   const form = useRef<HTMLFormElement>(null);
   const pinField = useRef<HTMLInputElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
   useEffect(() => (pin === null ? pinField : nameField).current?.focus(), [pin]);
-  const join = async (suggestName: boolean) => {
+  const hasSlip = slip !== undefined;
+  useEffect(() => void (hasSlip && form.current?.requestSubmit()), [hasSlip]);
+  const join = async (options: Pick<JoinRequest, 'suggestName' | 'asksInstructor'>) => {
     const fields = new FormData(form.current ?? undefined);
     const enteredPin = String(fields.get('pin') ?? '').replace(/\D/g, '');
     setSubmitting(true);
@@ -36,7 +51,7 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     const response = await joinClass(services, {
       pin: enteredPin,
       name: String(fields.get('name') ?? ''),
-      suggestName,
+      ...options,
       ...(password === null ? {} : { password: String(password) }),
     });
     setSubmitting(false);
@@ -52,16 +67,16 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     if (name !== null && nameField.current !== null) nameField.current.value = name;
     setProblem(null);
     nameField.current?.focus();
-    void join(false);
+    void join({});
   };
   const suggestion = problem?.code === 'similarName' ? String(problem.detail) : null;
   return (
     <div className="app-screen">
       <Card as="main" className="class-join" id="main" tabIndex={-1}>
         <h1>{t('join.title')}</h1>
-        <Introduction />
+        {isSignedOut ? <p className="app-notice">{t('join.signedOut')}</p> : <Introduction />}
         {pin === null && <LastCourseLink />}
-        <Form ref={form} onSubmit={() => join(true)}>
+        <Form ref={form} onSubmit={() => join({ suggestName: true })}>
           <InputField
             label={t('join.pin')}
             ref={pinField}
@@ -79,11 +94,12 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
             hint={t('join.nameHint')}
             ref={nameField}
             name="name"
+            defaultValue={slip?.name ?? ''}
             autoComplete="nickname"
             required
             maxLength={40}
           />
-          {secret !== null && <SecretField kind={secret} />}
+          {secret !== null && <SecretField kind={secret} initial={slip?.code ?? ''} />}
           {suggestion !== null && <NameSuggestion name={suggestion} onAnswer={answerSuggestion} />}
           {problem !== null && suggestion === null && (
             <p className="app-notice" data-kind="error" role="alert">
@@ -95,6 +111,14 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
           <ActionButton type="submit" kind="primary" isDisabled={isSubmitting}>
             {t('join.go')}
           </ActionButton>
+          {ADMISSIBLE.includes(problem?.code ?? '') && (
+            <ActionButton
+              isDisabled={isSubmitting}
+              onPress={() => form.current?.reportValidity() && void join({ asksInstructor: true })}
+            >
+              {t('join.ask')}
+            </ActionButton>
+          )}
         </Form>
         <PrivacyButton kind="quiet" />
         <InstructorLink />
@@ -153,13 +177,14 @@ function NameSuggestion(props: { readonly name: string; readonly onAnswer: (name
 }
 
 /** The field for an exam password or a personal code. A trainee who changes their name leaves the code empty. */
-function SecretField({ kind }: { readonly kind: SecretKind }) {
+function SecretField({ kind, initial }: { readonly kind: SecretKind; readonly initial: string }) {
   const { t } = useTranslation('class');
   return (
     <InputField
       label={t(kind === 'needsCode' ? 'course.code' : 'join.password')}
       autoFocus
       name="password"
+      defaultValue={initial}
       autoComplete="off"
       required={kind === 'needsPassword'}
       maxLength={100}

@@ -28,6 +28,7 @@ const codes = [
   'nameTaken',
   'tooLong',
   'admissionLocked',
+  'insecureSignIn',
   'notReplayable',
   'reviewHeld',
   'needsCode',

@@ -56,6 +56,7 @@ const INSTRUCTOR_PAGES = [
   'teach',
   'people',
   'grades',
+  'slips',
   'handout',
   'notes',
 ] as const;

@@ -1,4 +1,4 @@
-import type { SavedDeskState, Seat } from '#classroom';
+import { isSameSeat, type SavedDeskState, type Seat } from '#classroom';
 import { isRecord } from '#kernel';
 import type { KeyValueStore } from './key-value-store.ts';
 import type { RunRecord } from './runs.ts';
@@ -66,9 +66,11 @@ export async function writeMessageReceipts(store: KeyValueStore, pin: string, re
 
 export const INITIAL_DESK_STATE: SavedDeskState = { orders: [], have: 0, restarts: 0 };
 
-/** Makes this token the browser's seat in a class. The stored run is kept only if the token is unchanged. */
+/** Makes this token the browser's seat in a class. The stored run is kept only if it is the same seat. */
 export async function storeSeatToken(store: KeyValueStore, pin: string, token: string): Promise<void> {
-  if ((await readSeat(store, pin))?.token === token) return;
+  const stored = await readSeat(store, pin);
+  if (stored?.token === token) return;
+  if (stored !== null && isSameSeat(stored.token, token)) return writeSeat(store, pin, { ...stored, token });
   await store.remove(messagesKeyOf(pin));
   await writeSeat(store, pin, { version: 1, token, seat: null, ...INITIAL_DESK_STATE, run: null });
 }

@@ -4,6 +4,7 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { LinkButton } from '../../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
+import { AdmissionRequests } from '../admission/admission-requests.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { DamageNotice } from '../retention/damage-notice.tsx';
@@ -59,6 +60,7 @@ export function CourseDashboard({ courseId, page }: { readonly courseId: string;
         </div>
         <DamageNotice />
         <ExpiryWarning record={course} send={send} />
+        {!isLms && <AdmissionRequests classId={courseId} />}
         <Page gradebook={data} send={send} />
       </main>
     </div>

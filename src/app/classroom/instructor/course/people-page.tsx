@@ -1,9 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { GradebookRow } from '#classroom';
-import { ActionButton } from '../../../shell/controls/button.tsx';
+import { hrefOf } from '../../../platform/routes/route.ts';
+import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
-import { AdmissionControls } from '../admission.tsx';
+import { AdmissionLock } from '../admission/admission-lock.tsx';
+import { CodeDialog, ReplaceCodeDialog, SignOutDialog } from '../admission/code-dialogs.tsx';
 import { HistoryButton } from '../history/history-dialog.tsx';
 import { MoreMenu } from '../more-menu.tsx';
 import { RosterDialog } from '../roster/roster-dialog.tsx';
@@ -11,7 +13,6 @@ import { formatAttendance } from './attendance.ts';
 import type { CoursePageProps } from './course-page-props.ts';
 import { sortByName } from './gradebook-export.ts';
 import {
-  CodeDialog,
   DetailsDialog,
   EraseTraineeDialog,
   ExcuseDialog,
@@ -25,11 +26,13 @@ const removals = [
 ] as const;
 const actions = [
   { label: 'people.showCode', Dialog: CodeDialog },
+  { label: 'people.replaceCode', Dialog: ReplaceCodeDialog },
   { label: 'people.excuse', Dialog: ExcuseDialog },
   { label: 'gradebook.rename', Dialog: RenameDialog },
   { label: 'people.details', Dialog: DetailsDialog },
   ...removals,
 ] as const;
+const lmsActions = [{ label: 'people.signOut', Dialog: SignOutDialog }, ...removals] as const;
 
 /** Lists a course's trainees without their grades, and controls who can join. */
 export function PeoplePage({ gradebook, send }: CoursePageProps) {
@@ -47,16 +50,17 @@ export function PeoplePage({ gradebook, send }: CoursePageProps) {
             {t('roster:title')}
           </ActionButton>
         )}
+        {!isLms && rows.length > 0 && (
+          <LinkButton href={hrefOf({ screen: 'trainer', classId: course.id, view: 'slips' })}>
+            {t('slips.print')}
+          </LinkButton>
+        )}
         <HistoryButton classId={course.id} />
       </div>
       {!isLms && (
-        <AdmissionControls
-          classId={course.id}
-          isLocked={course.isLocked === true}
-          lockedText={t('locked')}
-          seats={[]}
-        />
+        <AdmissionLock classId={course.id} isLocked={course.isLocked === true} lockedText={t('locked')} />
       )}
+      {!isLms && rows.some(({ hasJoined }) => !hasJoined) && <p className="class-quiet">{t('slips.hint')}</p>}
       {rows.length === 0 && (
         <Card as="p" className="class-empty">
           {t('gradebook.empty')}
@@ -74,9 +78,9 @@ export function PeoplePage({ gradebook, send }: CoursePageProps) {
 
 function TraineeItem(props: CoursePageProps & { readonly row: GradebookRow }) {
   const { t } = useTranslation(['courses', 'roster']);
-  const [open, setOpen] = useState<(typeof actions)[number] | null>(null);
+  const [open, setOpen] = useState<(typeof actions | typeof lmsActions)[number] | null>(null);
   const { name, hasJoined, studentId, email } = props.row;
-  const offered = props.gradebook.course.settings.course?.isLms ? removals : actions;
+  const offered = props.gradebook.course.settings.course?.isLms ? lmsActions : actions;
   return (
     <Card as="li">
       <span>

@@ -8,31 +8,19 @@ import {
   traineeDetailFields,
 } from '#classroom';
 import { CheckboxField, FieldGroup } from '../../../shell/controls/choice.tsx';
-import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { readText } from '../../../shell/controls/form.tsx';
-import { formatPersonalCode, withNames } from '../../trainee/activity-text.ts';
+import { withNames } from '../../trainee/activity-text.ts';
 import { ApiFormDialog, NameField } from '../form-controls.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
 import type { CoursePageProps } from './course-page-props.ts';
 import { isExcused, withExcusal } from './excusals.ts';
 import { useAdjustments } from './use-adjustments.ts';
 
-interface TraineeDialogProps extends CoursePageProps {
+export interface TraineeDialogProps extends CoursePageProps {
   readonly row: GradebookRow;
   readonly onClose: () => void;
-}
-
-export function CodeDialog({ row: { name, code }, onClose }: TraineeDialogProps) {
-  const { t } = useTranslation('courses');
-  return (
-    <ModalDialog title={t('people.code', { name })} onClose={onClose}>
-      <p className="course-code">
-        <code>{formatPersonalCode(code)}</code>
-      </p>
-      <DialogCloseActions onClose={onClose} />
-    </ModalDialog>
-  );
 }
 
 export function ExcuseDialog({ gradebook, row, send, onClose }: TraineeDialogProps) {

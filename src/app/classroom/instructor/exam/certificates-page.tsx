@@ -8,6 +8,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
 import { TextInput } from '../../../shell/controls/input.tsx';
 import { HostedCertificateSheet } from '../../hosted-exam/hosted-exam-certificate.tsx';
+import { useJoinAddress } from '../admission/use-join-address.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 import type { SessionRequest } from './use-exam-session.ts';
@@ -22,6 +23,7 @@ export function CertificatesPage({
   const { t, i18n } = useTranslation('exam-session');
   const { classId, overview } = props;
   const { center } = overview.session;
+  const { address } = useJoinAddress();
   const query = useInstructorQuery(examRoutes.listCertificates({ id: classId }), POLL_MS);
   return (
     <ExamReportPage {...props} title={t('certificates.title')} query={query}>
@@ -32,17 +34,19 @@ export function CertificatesPage({
             count={certificates.length}
             onSave={(name) => request(examRoutes.setCenter({ id: classId, body: { name } }))}
           />
-          {certificates
-            .toSorted((a, b) => a.name.localeCompare(b.name, i18n.language))
-            .map((one) => (
-              <HostedCertificateSheet
-                key={one.code}
-                {...one}
-                exam={overview.facts.exam}
-                center={center}
-                heading="h2"
-              />
-            ))}
+          {address !== null &&
+            certificates
+              .toSorted((a, b) => a.name.localeCompare(b.name, i18n.language))
+              .map((one) => (
+                <HostedCertificateSheet
+                  key={one.code}
+                  {...one}
+                  exam={overview.facts.exam}
+                  center={center}
+                  serverAddress={address}
+                  heading="h2"
+                />
+              ))}
         </>
       )}
     </ExamReportPage>

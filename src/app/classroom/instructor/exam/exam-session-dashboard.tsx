@@ -10,10 +10,11 @@ import { LinkButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
-import { AdmissionControls } from '../admission.tsx';
+import { AdmissionLock } from '../admission/admission-lock.tsx';
+import { AdmissionRequests } from '../admission/admission-requests.tsx';
+import { FirewallHelp } from '../admission/firewall-help.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { FirewallHelp } from '../firewall-help.tsx';
 import { HistoryButton } from '../history/history-dialog.tsx';
 import { RemoveSeatDialog } from '../history/remove-seat-dialog.tsx';
 import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
@@ -65,10 +66,9 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         <SessionDetails overview={overview} />
         <SessionControls {...session} act={act} />
         <ReviewStatus overview={overview} onRelease={() => act(examRoutes.releaseReview({ id: classId }))} />
+        <AdmissionRequests classId={course?.courseId ?? classId} />
         <OpenExtensions overview={overview} />
-        {course === undefined && (
-          <AdmissionControls classId={classId} isLocked={overview.isLocked} seats={candidates} />
-        )}
+        {course === undefined && <AdmissionLock classId={classId} isLocked={overview.isLocked} />}
         <UnverifiedLabPrompts
           candidates={candidates}
           onDecide={(seat, body) => act(examRoutes.decideLab({ id: seat, body }))}

@@ -90,7 +90,7 @@ function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
       <RadioGroupField
         label={t('exam.draw')}
         name="draw"
-        options={(['same', 'own'] as const).map((id) => ({ id, label: t(`exam.drawn.${id}`) }))}
+        options={(['own', 'same'] as const).map((id) => ({ id, label: t(`exam.drawn.${id}`) }))}
       />
       <CheckboxField name="holdReview" defaultChecked>
         {t('review.hold')}

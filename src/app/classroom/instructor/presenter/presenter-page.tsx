@@ -6,6 +6,7 @@ import { SelectField } from '../../../shell/controls/field.tsx';
 import { useHiddenNavigation } from '../../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { withNames } from '../../trainee/activity-text.ts';
+import { useJoinAddress } from '../admission/use-join-address.ts';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import type { CoursePageProps } from '../course/course-page-props.ts';
 import { useActivityUpdate } from '../course/use-activity-update.ts';
@@ -61,6 +62,7 @@ function toggleFullScreen(): void {
 
 function Header({ lesson: { gradebook, activity, move } }: { readonly lesson: Lesson }) {
   const { t } = useTranslation('presenter');
+  const { address } = useJoinAddress();
   return (
     <header className="presenter-toolbar">
       <SelectField
@@ -70,9 +72,7 @@ function Header({ lesson: { gradebook, activity, move } }: { readonly lesson: Le
         options={withNames(gradebook.activities).map(({ id, name }) => ({ id, label: name }))}
         onChange={(activityId) => move({ activityId, slideId: JOIN_SLIDE })}
       />
-      <p className="presenter-address">
-        {t('join', { address: new URL('.', document.baseURI).href, pin: gradebook.course.pin })}
-      </p>
+      <p className="presenter-address">{t('join', { address: address ?? '', pin: gradebook.course.pin })}</p>
       {document.fullscreenEnabled && (
         <ActionButton size="small" preventFocusOnPress onPress={toggleFullScreen}>
           {t('fullScreen')}

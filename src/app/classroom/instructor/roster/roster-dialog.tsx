@@ -1,7 +1,7 @@
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { courseRoutes } from '#api';
-import { type Gradebook, locksAdmissionOnImport, MAX_ROSTER_SIZE } from '#classroom';
+import { type Gradebook, MAX_ROSTER_SIZE } from '#classroom';
 import { ok, type Result } from '#kernel';
 import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { InputField, TextAreaField } from '../../../shell/controls/field.tsx';
@@ -42,7 +42,7 @@ export function RosterDialog(props: {
   const [input, setInput] = useState<Input>(null);
   const [choices, setChoices] = useState<RosterChoices>({});
   const [edits, setEdits] = useState(NO_EDITS);
-  const [lockAdmission, setLockAdmission] = useState(locksAdmissionOnImport(course.settings.course ?? {}));
+  const [lockAdmission, setLockAdmission] = useState(true);
   const { reading, detailColumns, detailedRows } = useMemo(() => readInput(input, choices), [input, choices]);
   const knownNames = trainees.map(({ name }) => name);
   const rows = selectRows(separateNamesakes(detailedRows, trainees), knownNames, edits);

@@ -1,0 +1,219 @@
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { PlannedActivity } from '#classroom';
+import { ClassStore } from '#server';
+import { Candidate } from '../../support/class/candidate.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
+import { describeEachDatabase } from '../../support/class/each-database.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
+import { TeamClient } from '../../support/class/team-client.ts';
+import { outcomeOf, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+
+const LAB = '00-first-five-minutes';
+const QUIZ = { quiz: 'Quiz', topics: ['70-223.cluster-service'], questions: 3, minutes: 10 };
+const POLLING = { timeout: 20_000 };
+
+let server: TestServer;
+
+const as = (token = '') => new InstructorClient(server.url).setToken(token);
+const join = ({ record }: CourseClient, name: string, code?: string) =>
+  CourseTrainee.join(server.url, record.pin, name, code);
+
+async function openCourse(activities: readonly (string | PlannedActivity)[], names: readonly string[] = []) {
+  const course = await CourseClient.create(server.trainer, activities);
+  if (names.length > 0) await server.trainer.request('POST', `${course.path}/roster`, { names });
+  return course;
+}
+
+async function replaceCode(trainee: CourseTrainee): Promise<void> {
+  await server.trainer.request('POST', `trainer/seats/${(await trainee.progress()).trainee.id}/code`, {});
+}
+
+/** Asks for admission, and returns a function that polls the request as the browser does. */
+async function ask(pin: string, name: string) {
+  const { token } = await as().request<{ token: string }>('POST', 'join', {
+    pin,
+    name,
+    asksInstructor: true,
+  });
+  return () => as(token).request<{ number: string; token: string | null }>('GET', 'seat/request');
+}
+
+async function startQuiz(course: CourseClient, trainee: CourseTrainee): Promise<void> {
+  await new Candidate(server.url, '').setToken((await trainee.enter(course.activities[0])).token).begin();
+}
+
+function declareRosterTests(): void {
+  it('gives a roster name only to someone who has its code', async () => {
+    const course = await openCourse([LAB], ['Anna', 'Ben']);
+    expect(await outcomeOf(join(course, 'Anna'))).toBe('401 needsCode');
+    expect(await outcomeOf(join(course, 'Anna', await course.codeOf('Ben')))).toBe('403 wrongCode');
+    expect((await course.gradebook()).rows.map(({ hasJoined }) => hasJoined)).toEqual([false, false]);
+    const anna = await join(course, 'anna', await course.codeOf('Anna'));
+    expect((await anna.progress()).trainee).toMatchObject({ name: 'Anna', hasJoined: true });
+  });
+
+  it('admits the browser that the instructor selects, and denies the other one with that name', async () => {
+    const { record } = await openCourse([LAB], ['Anna']);
+    const [anna, impostor] = [await ask(record.pin, 'anna'), await ask(record.pin, 'Anna')];
+    const { number, token: early } = await anna();
+    const requests = await server.trainer.listRequests(record.id);
+    expect([early, requests]).toMatchObject([null, Array(2).fill({ name: 'Anna', kind: 'roster' })]);
+    expect(requests.map((one) => one.number).sort()).toEqual([number, (await impostor()).number].sort());
+    await server.trainer.answerRequests(
+      record.id,
+      true,
+      requests.filter((one) => one.number === number).slice(0, 1),
+    );
+    const outcomes = await Promise.allSettled([anna(), impostor()]);
+    const tokens = outcomes.flatMap((one) => (one.status === 'fulfilled' ? [one.value.token] : []));
+    expect(tokens).toHaveLength(1);
+    expect(await as(tokens[0] ?? '').request('GET', 'course')).toMatchObject({ trainee: { name: 'Anna' } });
+    expect(await server.trainer.listRequests(record.id)).toEqual([]);
+  });
+
+  it("lets no other instructor see or answer a course's requests, or replace a code", async () => {
+    const course = await openCourse([LAB]);
+    const anna = await join(course, 'Anna');
+    const other = as();
+    await other.signIn((await server.trainer.addInstructor('Olga')).password, 'Olga');
+    const code = other.request('POST', `trainer/seats/${(await anna.progress()).trainee.id}/code`, {});
+    expect([
+      await outcomeOf(code),
+      await outcomeOf(other.answerRequests(course.record.id, true, [])),
+    ]).toEqual(['404 noSeat', '404 noClass']);
+  });
+
+  it('erases the requests under the name of an erased trainee', async () => {
+    const course = await openCourse([LAB], ['Anna']);
+    await ask(course.record.pin, 'ANNA');
+    const [row] = (await course.gradebook()).rows;
+    await server.trainer.request('DELETE', `trainer/classes/${course.record.id}/trainees/${row?.id}`);
+    expect(await server.trainer.listRequests(course.record.id)).toEqual([]);
+  });
+}
+
+function declareTokenTests(): void {
+  it('ends every earlier token and connection with a replaced code, and keeps the work', async () => {
+    const course = await openCourse([LAB, QUIZ]);
+    for (const index of [0, 1]) await course.setState(index, 'open');
+    const anna = await join(course, 'Anna');
+    const former = await course.codeOf('Anna');
+    const second = await join(course, 'Anna', former);
+    await anna.play(course.activities[0], 1, true);
+    const [lab, quiz] = [await anna.enter(course.activities[0]), await second.enter(course.activities[1])];
+    const desk = await DeskClient.open(server.url, lab.token, { orders: [], have: 0, restarts: 1 });
+    onTestFinished(() => desk.close());
+    desk.simulateActivity(1000);
+    await expect.poll(async () => (await server.store.state(desk.seat.id))?.attempt, POLLING).toBe(2);
+    await replaceCode(anna);
+
+    for (const token of [anna.token, second.token, lab.token, quiz.token])
+      for (const variant of [token, token.split('.')[0]])
+        expect(await outcomeOf(as(variant).request('GET', 'seat'))).toBe('404 noSeat');
+    await expect.poll(() => desk.over, POLLING).toBe('unknown');
+    expect(await outcomeOf(join(course, 'Anna', former))).toBe('403 wrongCode');
+    const returned = await join(course, 'Anna', await course.codeOf('Anna'));
+    expect((await returned.progress()).trainee.grades[0]?.percent).toBe(100);
+  });
+
+  it("ends the token of a team's desk when its host's code is replaced", async () => {
+    const course = await openCourse([{ lab: '63-dead-storage-path', teams: 2 }]);
+    const trainees = [await join(course, 'Anna'), await join(course, 'Ben')];
+    await course.setState(0, 'open');
+    const visits: TeamClient[] = [];
+    for (const one of trainees)
+      visits.push(await TeamClient.open(server.url, (await one.enter(course.activities[0])).token));
+    onTestFinished(() => visits.forEach((visit) => void visit.close()));
+    const host = visits.findLastIndex(({ visit }) => visit.deskToken !== null);
+    const desk = as(visits[host]?.visit.deskToken ?? '');
+    expect(await outcomeOf(desk.request('GET', 'seat/grading'))).toBe('ok');
+    await replaceCode(trainees[host] ?? expect.fail());
+    expect(await outcomeOf(desk.request('GET', 'seat/grading'))).toBe('404 noSeat');
+  });
+
+  it("ends only this browser's tokens at sign-out", async () => {
+    const course = await openCourse([LAB]);
+    await course.setState(0, 'open');
+    const atSchool = await join(course, 'Anna');
+    const atHome = await join(course, 'Anna', await course.codeOf('Anna'));
+    const labs = [await atSchool.enter(course.activities[0]), await atHome.enter(course.activities[0])];
+    await as(atSchool.token).request('DELETE', 'seat/session');
+    const tokens = [atSchool.token, labs[0]?.token, atHome.token, labs[1]?.token];
+    const outcomes = await Promise.all(tokens.map((token) => outcomeOf(as(token).request('GET', 'seat'))));
+    expect(outcomes).toEqual(['404 noSeat', '404 noSeat', 'ok', 'ok']);
+  });
+
+  it("does not open a seat with a classmate's session", async () => {
+    const course = await openCourse([LAB]);
+    const [anna, ben] = [await join(course, 'Anna'), await join(course, 'Ben')];
+    const mixed = `${anna.token.split('.')[0]}.${ben.token.split('.')[1]}`;
+    expect(await outcomeOf(as(mixed).request('GET', 'course'))).toBe('404 noSeat');
+  });
+}
+
+function declarePaperTests(): void {
+  it('draws a shared paper and a shared lab from a secret, and not from the PIN', async () => {
+    const exam = await server.trainer.createExamSession({ draw: 'same' });
+    const candidates = ['Anna', 'Ben', 'Cleo'].map((name) => new Candidate(server.url, name));
+    await Promise.all(candidates.map((one) => one.join(exam.pin)));
+    const rows = await server.store.db
+      .selectFrom('exam_seats')
+      .select('seed')
+      .where('class', '=', exam.id)
+      .execute();
+    expect(new Set(rows.map(({ seed }) => seed)).size).toBe(1);
+    expect(rows[0]?.seed).not.toBe(Number(exam.pin));
+
+    const lab = await server.trainer.createClass({ seeds: 'same' });
+    await Promise.all(['Anna', 'Ben'].map((name) => as().request('POST', 'join', { pin: lab.pin, name })));
+    const labSeeds = (await server.store.seatsOf(lab.id)).map(({ seed }) => seed);
+    expect(new Set(labSeeds).size).toBe(1);
+    expect(labSeeds).not.toContain(Number(lab.pin));
+  });
+
+  it('locks an exam session when its first candidate starts, and lets the instructor admit a latecomer', async () => {
+    const { id, pin } = await server.trainer.createExamSession({ draw: 'own' });
+    const ben = new Candidate(server.url, 'Ben');
+    await ben.join(pin);
+    await Candidate.start(server.url, pin, 'Anna');
+    expect(await outcomeOf(new Candidate(server.url, 'Spare').join(pin))).toBe('403 admissionLocked');
+
+    const late = await ask(pin, 'Cleo');
+    expect(await server.trainer.listRequests(id)).toMatchObject([{ name: 'Cleo', kind: 'new' }]);
+    await server.trainer.answerRequests(id, true);
+    expect(
+      (await new Candidate(server.url, '').setToken((await late()).token ?? '').begin()).paper,
+    ).not.toBeNull();
+
+    await server.trainer.unlock(id);
+    await ben.begin();
+    expect(await outcomeOf(new Candidate(server.url, 'Dora').join(pin))).toBe('ok');
+  });
+
+  it('locks a course when a graded quiz starts, and still admits a roster code', async () => {
+    const course = await openCourse([QUIZ]);
+    await server.trainer.request('POST', `${course.path}/roster`, { names: ['Ben'], lockAdmission: false });
+    await course.setState(0, 'open');
+    await startQuiz(course, await join(course, 'Anna'));
+    expect(await outcomeOf(join(course, 'Spare'))).toBe('403 notOnRoster');
+    await startQuiz(course, await join(course, 'Ben', await course.codeOf('Ben')));
+  });
+
+  it('keeps a course without a roster open during an ungraded quiz', async () => {
+    const course = await openCourse([{ ...QUIZ, weight: 0 }]);
+    await course.setState(0, 'open');
+    await startQuiz(course, await join(course, 'Anna'));
+    expect(await outcomeOf(join(course, 'Ben'))).toBe('ok');
+  });
+}
+
+describeEachDatabase('seats', (open) => {
+  beforeAll(async () => {
+    server = await startTestServer({ store: await ClassStore.open(await open()) });
+  });
+  afterAll(() => server.close());
+  declareRosterTests();
+  declareTokenTests();
+  declarePaperTests();
+});
