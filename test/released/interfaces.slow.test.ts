@@ -12,7 +12,11 @@ const qualify = (names: Names = {}): readonly string[] =>
   Object.entries(names).flatMap(([owner, members]) => members.map((member) => `${owner}: ${member}`));
 
 /** Routes that only the game's own pages called, and whose purpose is gone. */
-const RETIRED = ['/class/trainer/classes/*/warned: POST', '/class/trainer/seats/*/give: POST', '/class/trainer/seats/*/deny: POST'];
+const RETIRED = [
+  '/class/trainer/classes/*/warned: POST',
+  '/class/trainer/seats/*/give: POST',
+  '/class/trainer/seats/*/deny: POST',
+];
 
 it.each(Object.keys(interfaceListers) as InterfaceKind[])('no released %s are removed', async (kind) => {
   const released = snapshots.flatMap((snapshot) => qualify(snapshot[kind]));

@@ -99,7 +99,7 @@ export async function startTestServer(
   // A store that has been used before keeps its password, which the server does not know.
   const password = parts.store === undefined ? PASSWORD : server.password;
   if (password !== '') await trainer.signIn(password);
-  return { ...server, password, url, store, trainer, log };
+  return { ...server, password, url, store: parts.store ?? store, trainer, log };
 }
 
 /**

@@ -24,7 +24,7 @@ it.each([
         await app.inject({
           method: 'POST',
           url: `/class/${path}`,
-          headers: { 'x-forwarded-for': forwardedFor },
+          headers: { 'x-forwarded-for': forwardedFor, 'x-forwarded-proto': 'https' },
           payload,
         })
       ).statusCode;

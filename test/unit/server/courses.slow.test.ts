@@ -53,11 +53,13 @@ describe('joining a course', () => {
       '403 notOnRoster',
     ]);
     const typed = ` ${code.slice(0, 4)}-${code.slice(4)}`.toUpperCase();
-    expect((await join('ANNA', typed)).token).toBe(anna.token);
+    expect(await (await join('ANNA', typed)).progress()).toMatchObject({
+      trainee: (await anna.progress()).trainee,
+    });
     expect((await course.gradebook()).rows).toMatchObject([{ name: 'Anna', code }]);
   });
 
-  it('gives a name from the roster to the first person who enters it', async () => {
+  it('adds only the new names of a roster, each of which needs its code', async () => {
     const anna = await join('Anna');
     const path = `trainer/courses/${course.record.id}/roster`;
     await server.trainer.request('POST', path, { names: ['ANNA', 'Bert', 'Cleo'] });
@@ -67,8 +69,7 @@ describe('joining a course', () => {
     await server.trainer.request('POST', `trainer/classes/${course.record.id}/admission`, { isLocked: true });
     const { rows } = await course.gradebook();
     expect(rows.map(({ name }) => name).sort()).toEqual(['Anna', 'Bert', 'Cleo']);
-    const race = await Promise.all([join('bert'), join('Bert')].map(outcomeOf));
-    expect(race.sort()).toEqual(['401 needsCode', 'ok']);
+    expect(await outcomeOf(join('bert'))).toBe('401 needsCode');
     await join('Cleo', rows.find(({ name }) => name === 'Cleo')?.code);
     expect(await outcomeOf(join('Cleo'))).toBe('401 needsCode');
     expect((await anna.progress()).trainee.name).toBe('Anna');
@@ -80,7 +81,7 @@ describe('joining a course', () => {
       lockAdmission: false,
     });
     await join('Bert');
-    const pat = await join("pat  o'brien");
+    const pat = await join("pat  o'brien", await course.codeOf('Pat O’Brien'));
     await course.setState(1, 'open');
     await playAttempt(pat, 1, true);
     const { id, code } = (await pat.progress()).trainee;
@@ -245,6 +246,7 @@ describe('quizzes and exams', () => {
       exam: { points, isPassed: false },
       percent: points / 10,
     });
+    await server.trainer.unlock(course.record.id);
     const idle = await DeskClient.open(
       server.url,
       (await (await join('Cleo')).enter(course.activities[1])).token,

@@ -62,6 +62,7 @@ async function work(scene: Scene, isFinished: boolean): Promise<void> {
 
 async function join({ course, trainees, book }: Scene): Promise<void> {
   if (book.rows.some(({ name }) => name === 'Di')) return;
+  await server.trainer.unlock(course.record.id);
   const trainee = await CourseTrainee.join(server.url, course.record.pin, 'Di');
   trainees.set((await trainee.progress()).trainee.id, trainee);
 }

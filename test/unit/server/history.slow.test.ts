@@ -230,6 +230,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('the history
     expect(await act(1, 'restore')).toBe('409 restoreActivityFirst');
     expect(await act(2, 'restore')).toBe('ok');
     expect(await act(1, 'restore')).toBe('409 restoreTraineeFirst');
+    await server.trainer.unlock(course.record.id);
     await CourseTrainee.join(server.url, course.record.pin, 'Anna');
     for (const n of [3, 1]) expect(await act(n, 'restore')).toBe('ok');
     const restored = await course.gradebook();

@@ -145,7 +145,9 @@ it('signs the evidence file so that tampering is detected', async () => {
 it("ends a late starter's exam when the session closes, unless they have extra time", async () => {
   const { id, pin } = await createExamSession();
   now += 50 * MINUTE;
-  const [anna, bert] = [await joinAndStart(pin, 'Anna'), await joinAndStart(pin, 'Bert')];
+  const anna = await joinAndStart(pin, 'Anna');
+  await trainer.unlock(id);
+  const bert = await joinAndStart(pin, 'Bert');
   const [first] = (await getOverview(id)).candidates;
   await trainer.request('POST', `trainer/candidates/${first?.id}/extra`, { minutes: 5 });
   now += 12 * MINUTE;
@@ -215,7 +217,9 @@ it("restores saved answers on a second computer and revokes the first computer's
 
 it('excludes a question that is withdrawn after an appeal and notifies candidates of their new results', async () => {
   const { id, pin } = await createExamSession();
-  const [anna, bert] = [await joinAndStart(pin, 'Anna'), await joinAndStart(pin, 'Bert')];
+  const anna = await joinAndStart(pin, 'Anna');
+  await trainer.unlock(id);
+  const bert = await joinAndStart(pin, 'Bert');
   const task = firstQuestionId(anna);
   await anna.answerAll(MINUTE, questionBank.items, (known) => known !== task);
   await bert.answerAll(MINUTE, questionBank.items);

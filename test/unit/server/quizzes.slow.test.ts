@@ -183,7 +183,7 @@ describe('closing a quiz', () => {
   });
 
   it('lets an absent trainee start during an extension, and withholds the review until they finish', async () => {
-    const [anna, bert] = [await take(await join('Anna')), await join('Bert')];
+    const [bert, anna] = [await join('Bert'), await take(await join('Anna'))];
     await course.setState(0, 'closed');
     wait(1);
     expect([await reviewOf(anna), await outcomeOf(begin(bert))]).toEqual(['ok', '403 labClosed']);

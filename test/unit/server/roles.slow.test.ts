@@ -36,6 +36,10 @@ const PUBLIC_ROUTES = [
   'GET /class/certificates/:code',
   'POST /class/join',
   'POST /class/trainer',
+  'GET /class/sign-in',
+  // These two answer only the server's own computer.
+  'POST /class/level-transfer',
+  'GET /class/level-transfer/:key',
   'DELETE /class/trainer/session',
 ];
 const POLL = { module: 'quorum', screen: 'first', options: ['a', 'b'] };
