@@ -5,15 +5,30 @@ import { newPage } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { closeBriefing, joinClass } from '../support/class/pages.ts';
+import { closeBriefing, downloadWith, joinClass } from '../support/class/pages.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { turnOffRackRoom, waitForPendingWrites } from '../support/screens/game-page.ts';
+import { importText, turnOffRackRoom, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const fixture = setUpServerAndBrowser();
 const LAB = '70-patch-with-a-drain';
 const TEAM_API = '**/class/team/**';
+
+/** Leaves the browser as it would be on another computer after the trainee has joined again. */
+const FORGET_WORK = `new Promise((done) => {
+  sessionStorage.clear();
+  const open = indexedDB.open('cluster-room');
+  open.onsuccess = () => {
+    const change = open.result.transaction('kept', 'readwrite');
+    change.objectStore('kept').openCursor().onsuccess = ({ target: { result: cursor } }) => {
+      if (cursor?.key.startsWith('seat:')) cursor.update({ ...cursor.value, run: null });
+      else cursor?.delete();
+      cursor?.continue();
+    };
+    change.oncomplete = () => { open.result.close(); done(); };
+  };
+})`;
 
 /** Opens a lab for trainees, who get their roles in the order of their names. */
 async function startLab(activity: PlannedActivity, names: readonly string[]): Promise<readonly Page[]> {
@@ -88,20 +103,37 @@ it('a team message and a hint survive a reload while offline, and arrive exactly
 it.each([
   ['class', { lab: LAB }, ['Cy']],
   ['team', { lab: LAB, teams: 2 }, ['Dee', 'Eli']],
-] as const)('a script in a %s lab survives closing the tab', async (mode, activity, names) => {
-  const [page = expect.fail()] = await startLab(activity, names);
-  const edit = async () => {
-    await new DesktopDriver(page).openScreen('NODE1');
-    await page.getByLabel(/^Command line on NODE1/).fill('notepad C:\\drain.ps1');
-    await page.keyboard.press('Enter');
-    return page.getByLabel(/^Notepad/);
-  };
-  await (await edit()).fill('Get-ClusterNode');
-  await page.keyboard.press('Control+s');
-  // A new tab has no session storage.
-  await page.addInitScript('sessionStorage.clear()');
-  await reopen(page);
-  // A team's clock is already running, but a class run without a command has not begun.
-  if (mode === 'class') await closeBriefing(page);
-  expect(await (await edit()).inputValue()).toBe('Get-ClusterNode');
-});
+] as const)(
+  'a script in a %s lab survives closing the tab, and is in the exported progress',
+  async (mode, activity, names) => {
+    const [page = expect.fail()] = await startLab(activity, names);
+    const edit = async () => {
+      await new DesktopDriver(page).openScreen('NODE1');
+      await page.getByLabel(/^Command line on NODE1/).fill('notepad C:\\drain.ps1');
+      await page.keyboard.press('Enter');
+      return page.getByLabel(/^Notepad/);
+    };
+    await (await edit()).fill('Get-ClusterNode');
+    await page.keyboard.press('Control+s');
+    // A new tab has no session storage.
+    await page.addInitScript('sessionStorage.clear()');
+    await reopen(page);
+    // A team's clock is already running, but a class run without a command has not begun.
+    if (mode === 'class') await closeBriefing(page);
+    expect(await (await edit()).inputValue()).toBe('Get-ClusterNode');
+
+    const lab = page.url();
+    await page.goto(`${fixture.server.url}/#/settings`);
+    const exported = await downloadWith(page.getByRole('button', { name: 'Export progress' }));
+    await waitForPendingWrites(page);
+    await page.evaluate(FORGET_WORK);
+    await importText(page, exported.toString());
+    await page
+      .getByText(/imported/)
+      .first()
+      .waitFor();
+    await page.goto(lab);
+    if (mode === 'class') await closeBriefing(page);
+    expect(await (await edit()).inputValue()).toBe('Get-ClusterNode');
+  },
+);

@@ -74,6 +74,11 @@ const samples: Record<ExportedName, Sample> = {
   'run:': { suffix: LEVEL_ID, older: { ...half, hints: { a: 2 }, laterField: [1] }, newer: finished },
   'set-aside:': { suffix: `${LEVEL_ID}:500`, older: half, newer: finished },
   'submitted-design:': { suffix: 'hash:55-design-small-office', older: { nodes: 1 }, newer: { nodes: 2 } },
+  'seat-files:': {
+    suffix: 'seat',
+    older: { files: [], drafts: [] },
+    newer: { files: [], drafts: [{ node: 'NODE1', path: 'C:\\a.ps1', text: 'exit' }] },
+  },
   'sandbox-origin': { older: '#/a', newer: '#/b' },
   practice: { older: card, newer: recordReview(card, 'q', true, new Date(9000)) },
   'study:history': { older: answers(1), newer: answers(1, 2) },

@@ -61,9 +61,6 @@ export async function restoreLatestRun(
   if (response.level === null) return null;
   const seed = getRunSeed(response.seat.seed, response.seat.settings, response);
   const replayed = await replayRun(response.level, seed, { ...response, hash: null });
-  // The server has only the log, so the scripts that were written here stay with their attempt.
-  if (replayed.ok && local !== null && kept.attempt === attempt)
-    replayed.value.workspace.set(local.workspace.get());
   // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
   return replayed.ok
     ? { session: replayed.value, memory: { ...memory, restarts: kept.attempt - 1 }, run: null }

@@ -31,6 +31,7 @@ import type { InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
 import { type RestoredRun, restoreLatestRun, startRun } from './restore-seat-run.ts';
+import { discardSeatFiles, keepSeatFiles } from './seat-files.ts';
 import type { TeamLink } from './team/team-link.ts';
 
 /** The subroute of a class that shows the trainee's debrief. */
@@ -110,6 +111,7 @@ async function createSetup(
 ): Promise<GameSetup<'class'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
   const { storage } = services;
   const isLocal = await isLocalLevel(services, session);
+  await keepSeatFiles(storage, seat, session);
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const { layout, isGenerated } = getLevelActivity(session.level);
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
@@ -131,7 +133,10 @@ async function createSetup(
     listSecrets: () => ({ names: [seat.name], tokens: [pin, token] }),
     createPacer: (host) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
     save: isLocal ? withPersonalCopy(services, save) : save,
-    discard: () => store(desk.getRestartState(getRestartKind(seat.settings)), null),
+    async discard() {
+      await store(desk.getRestartState(getRestartKind(seat.settings)), null);
+      await discardSeatFiles(storage, seat);
+    },
     connect: (game, { end }) => connect(game, (why) => end({ kind: 'over', why })),
     details: await createSeatDetails(storage, pin, memory, {
       seat,

@@ -25,7 +25,7 @@ import { apiRequest } from '../../../platform/api/api-request.ts';
 import { createRequestId } from '../../../platform/api/request-id.ts';
 import { createStore } from '../../../platform/store/external-store.ts';
 import { TeamOutbox } from './team-outbox.ts';
-import type { UpdateTeamWork } from './team-storage.ts';
+import type { UpdateUnsent } from './team-storage.ts';
 
 /** A request that takes longer is repeated, before the server would consider the member absent. */
 const TIMEOUT_MS = 7000;
@@ -57,7 +57,7 @@ interface TeamCallbacks {
 interface TeamSeatAccess {
   readonly token: string;
   readonly unsent: readonly TeamEventRequest[];
-  readonly updateWork: UpdateTeamWork;
+  readonly updateUnsent: UpdateUnsent;
 }
 
 /** Connects a member's game to their team, and holds what the team panel shows. */
@@ -89,7 +89,7 @@ export class TeamLink {
     session: Session,
     attempt: number,
     visit: TeamVisit,
-    { token, unsent, updateWork }: TeamSeatAccess,
+    { token, unsent, updateUnsent }: TeamSeatAccess,
   ) {
     this.name = visit.teamName;
     this.member = visit.member;
@@ -99,7 +99,7 @@ export class TeamLink {
     this.members.set(visit.update.members);
     this.token = token;
     this.connection = new TeamConnection(createTransport(token), visit, attempt);
-    this.outbox = new TeamOutbox(this.connection, unsent, updateWork);
+    this.outbox = new TeamOutbox(this.connection, unsent, updateUnsent);
     this.run = new TeamRun(session, attempt, visit, (action) => this.send(action));
   }
 

@@ -1,6 +1,6 @@
 import type { MemberAction, TeamConnection, TeamEventRequest } from '#classroom';
 import { createStore } from '../../../platform/store/external-store.ts';
-import type { UpdateTeamWork } from './team-storage.ts';
+import type { UpdateUnsent } from './team-storage.ts';
 
 interface UnsentAction extends TeamEventRequest {
   /** Whether the server has refused the action, for example because the member has left that team. */
@@ -11,11 +11,11 @@ interface UnsentAction extends TeamEventRequest {
 export class TeamOutbox {
   readonly unsent = createStore<readonly UnsentAction[]>([]);
   private readonly connection: TeamConnection;
-  private readonly updateWork: UpdateTeamWork;
+  private readonly updateUnsent: UpdateUnsent;
 
-  constructor(connection: TeamConnection, stored: readonly TeamEventRequest[], updateWork: UpdateTeamWork) {
+  constructor(connection: TeamConnection, stored: readonly TeamEventRequest[], updateUnsent: UpdateUnsent) {
     this.connection = connection;
-    this.updateWork = updateWork;
+    this.updateUnsent = updateUnsent;
     this.unsent.set(stored);
   }
 
@@ -27,7 +27,7 @@ export class TeamOutbox {
   add(action: MemberAction): void {
     const request = this.connection.toRequest(action);
     this.unsent.set([...this.unsent.get(), request]);
-    void this.updateWork((work) => ({ ...work, unsent: [...(work.unsent ?? []), request] }));
+    void this.updateUnsent((stored) => [...stored, request]);
     void this.deliver(request);
   }
 
@@ -36,7 +36,7 @@ export class TeamOutbox {
     const isOther = (request: TeamEventRequest) => request.id !== id;
     if (this.unsent.get().every(isOther)) return;
     this.unsent.set(this.unsent.get().filter(isOther));
-    void this.updateWork((work) => ({ ...work, unsent: work.unsent?.filter(isOther) ?? [] }));
+    void this.updateUnsent((stored) => stored.filter(isOther));
   }
 
   /** An accepted action stays until it returns as an event. A rejected one is tried again at the next visit. */

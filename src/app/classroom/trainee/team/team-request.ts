@@ -1,8 +1,13 @@
 import { teamRoutes, type VisitResponse } from '#api';
-import { getAttemptNumber, getTeamDisconnectReason, type SavedDeskState } from '#classroom';
+import {
+  getAttemptNumber,
+  getTeamDisconnectReason,
+  type SavedDeskState,
+  type TeamEventRequest,
+} from '#classroom';
 import { simVersion } from '#domain';
 import { err, ok } from '#kernel';
-import { isAnswerKnown, type Session, START_REAL_TIME } from '#session';
+import { isAnswerKnown, START_REAL_TIME } from '#session';
 import type { GameSetup } from '../../../game/game-setup.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../../../game/lab-rules.ts';
 import { pausedPacer } from '../../../game/paused-pacer.ts';
@@ -15,17 +20,11 @@ import type { FoundSeat } from '../find-seat.ts';
 import { createInstructorChannel } from '../instructor-channel.ts';
 import { InstructorControlledPacer } from '../instructor-controlled-pacer.ts';
 import { type RestoredRun, restoreLatestRun } from '../restore-seat-run.ts';
+import { discardSeatFiles, keepSeatFiles } from '../seat-files.ts';
 import { createSeatDetails, DEBRIEF_PAGE, isUnstarted, type SeatDetails } from '../seat-request.ts';
 import { reportPauses } from './team-clock.tsx';
 import { TeamLink } from './team-link.ts';
-import {
-  createTeamWorkUpdater,
-  getLocalTeamWork,
-  type LocalTeamWork,
-  readTeamSeat,
-  type UpdateTeamWork,
-  updateTeamSeat,
-} from './team-storage.ts';
+import { createUnsentUpdater, listUnsent, readTeamSeat, updateTeamSeat } from './team-storage.ts';
 
 /** Opens a team's lab from the server's copy of the run, which is the only one that all members share. */
 export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly details: SeatDetails }> {
@@ -61,7 +60,7 @@ export function createTeamRequest(pin: string): RunRequest<FoundSeat, { readonly
       const isRunning = run.session.frame().world.goal.outcome === 'running';
       const needsBriefing =
         isRunning && (stored.seat === null || hasMoved || isUnstarted(run.session, false));
-      const context = { storage, pin, token, needsBriefing, onRestart, work: getLocalTeamWork(stored) };
+      const context = { storage, pin, token, needsBriefing, onRestart, unsent: listUnsent(stored) };
       return ok(await createSetup(context, reply.value, run));
     },
   };
@@ -75,29 +74,20 @@ function toRefusal(code: string): FoundSeat {
 interface SetupContext extends Pick<SeatDetails, 'token' | 'needsBriefing'> {
   readonly storage: KeyValueStore;
   readonly pin: string;
-  readonly work: LocalTeamWork;
+  readonly unsent: readonly TeamEventRequest[];
   onRestart(state: SavedDeskState | undefined): void;
 }
 
-/** Stores the member's files, which the team's log does not contain. Returns a function that stops. */
-function saveFiles({ workspace }: Session, run: string, updateWork: UpdateTeamWork): () => void {
-  return workspace.subscribe(
-    () => void updateWork((work) => ({ ...work, files: { run, workspace: workspace.get() } })),
-  );
-}
-
 async function createSetup(
-  { storage, pin, token, needsBriefing, work, onRestart }: SetupContext,
+  { storage, pin, token, needsBriefing, unsent, onRestart }: SetupContext,
   { seat, visit, notice }: VisitResponse,
   { session, memory }: RestoredRun,
 ): Promise<GameSetup<'team'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const { deskToken } = visit;
-  const attempt = getAttemptNumber(memory, session);
-  const updateWork = createTeamWorkUpdater(storage, pin);
-  const team = new TeamLink(session, attempt, visit, { token, unsent: work.unsent ?? [], updateWork });
-  const runKey = `${visit.teamId}:${attempt}`;
-  if (work.files?.run === runKey) session.workspace.set(work.files.workspace);
+  const access = { token, unsent, updateUnsent: createUnsentUpdater(storage, pin) };
+  const team = new TeamLink(session, getAttemptNumber(memory, session), visit, access);
+  await keepSeatFiles(storage, seat, session);
   if (deskToken !== null && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
   const host = deskToken === null ? null : createDeskLink(session, memory, deskToken);
   const relayed = createInstructorChannel(session, [], () => {});
@@ -119,7 +109,10 @@ async function createSetup(
       names: [seat, ...team.members.get()].map(({ name }) => name),
       tokens: [pin, token],
     }),
-    discard: async () => onRestart(host?.desk.getRestartState(getRestartKind(seat.settings))),
+    discard() {
+      onRestart(host?.desk.getRestartState(getRestartKind(seat.settings)));
+      return discardSeatFiles(storage, seat);
+    },
     connect(game, { reopen, end }) {
       // The desk is disconnected when another member takes over.
       const stopHosting = host?.connect(game, reopen);
@@ -137,9 +130,7 @@ async function createSetup(
       const stopRelaying = host?.channel.isHandRaised.subscribe(() => {
         if (!channel.isHandRaised.get()) void team.send({ kind: 'hand', isRaised: false });
       });
-      const stopSaving = saveFiles(session, runKey, updateWork);
       return () => {
-        stopSaving();
         stopRelaying?.();
         stopFollowing();
         stopReporting?.();

@@ -1,20 +1,13 @@
 import type { TeamEventRequest } from '#classroom';
-import type { Workspace } from '#session';
 import type { KeyValueStore } from '../../../platform/store/key-value-store.ts';
 import { readSeat, type StoredSeat, writeSeat } from '../../../platform/store/stored-seat.ts';
 
-/** A member's work in a team lab that the server does not have. */
-export interface LocalTeamWork {
-  /** The actions that the server has not confirmed, oldest first. */
-  readonly unsent?: readonly TeamEventRequest[];
-  /** The member's files in the run that `run` identifies. */
-  readonly files?: { readonly run: string; readonly workspace: Workspace };
-}
+type Unsent = readonly TeamEventRequest[];
 
-/** The work is part of the seat, so nobody who joins later in this browser inherits it. */
-type TeamSeat = StoredSeat & { readonly teamWork?: LocalTeamWork };
+/** The unsent actions are part of the seat, so they are never sent for someone who joins later in this browser. */
+type TeamSeat = StoredSeat & { readonly teamOutbox?: Unsent };
 
-export const getLocalTeamWork = (seat: TeamSeat): LocalTeamWork => seat.teamWork ?? {};
+export const listUnsent = (seat: TeamSeat): Unsent => seat.teamOutbox ?? [];
 
 /** Keeps the changes in order, including those of a visit that has just ended. */
 let queue: Promise<unknown> = Promise.resolve();
@@ -36,9 +29,9 @@ export function updateTeamSeat(
   return updated;
 }
 
-export type UpdateTeamWork = (change: (work: LocalTeamWork) => LocalTeamWork) => Promise<void>;
+export type UpdateUnsent = (change: (unsent: Unsent) => Unsent) => Promise<void>;
 
-export const createTeamWorkUpdater =
-  (storage: KeyValueStore, pin: string): UpdateTeamWork =>
+export const createUnsentUpdater =
+  (storage: KeyValueStore, pin: string): UpdateUnsent =>
   (change) =>
-    updateTeamSeat(storage, pin, (seat) => ({ ...seat, teamWork: change(getLocalTeamWork(seat)) }));
+    updateTeamSeat(storage, pin, (seat) => ({ ...seat, teamOutbox: change(listUnsent(seat)) }));
