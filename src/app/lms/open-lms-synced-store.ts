@@ -67,6 +67,7 @@ async function syncAttempt(
   if (!connection.isGraded) await withholdGradedWork(attempt.store);
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
   updateLmsStatus({ isForeign: Object.keys(unreadable).some((key) => isPackageRun(lmsPackage, key)) });
+  if (exam !== null) noteGradedSittings(records.pastAttempts(exam));
   const interactions = new InteractionReporter(connection, attempt.store, lmsPackage);
   let delayedSend: number | undefined;
   let previous = records.result(lmsPackage);
@@ -117,6 +118,12 @@ async function syncAttempt(
       reportInteractions();
     } else delayedSend ??= window.setTimeout(send, MAX_SEND_DELAY_MS);
   });
+}
+
+/** Only a graded session saves anything, so the sittings that exist at launch were all graded. */
+function noteGradedSittings(past: readonly { readonly number: string }[]): void {
+  const launch = lmsLaunch.get();
+  if (launch !== null) lmsLaunch.set({ ...launch, gradedSittings: past.map(({ number }) => number) });
 }
 
 /** The store counts as persistent if browser storage works or the LMS can hold the whole run. */

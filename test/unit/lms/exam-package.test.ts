@@ -10,7 +10,13 @@ import { contentLanguageIds } from '#i18n/languages';
 import { listExamInteractions, parseSuspendData, ScormConnection, type ScormVersion } from '#lms';
 import type { KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { parseExamRecord } from '../../../src/app/study/exam/exam-record.ts';
-import { meetsPassingScore, passingScore, setPassMark } from '../../../src/app/study/exam/passing-score.ts';
+import { lmsLaunch } from '../../../src/app/study/exam/lms-launch.ts';
+import {
+  meetsPassingScore,
+  offersCertificate,
+  passingScore,
+  setPassMark,
+} from '../../../src/app/study/exam/passing-score.ts';
 import { runClusterRoomCli } from '../../../src/cli/run.ts';
 import { generateManifestXml } from '../../../src/cli/scorm-manifest.ts';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
@@ -248,4 +254,14 @@ it.each([
     2,
   );
   expect(lines.join('\n')).toContain(message);
+});
+
+it('a review offers the certificate of a graded sitting, but not of a new one', async () => {
+  const [activity, browser] = [new MoodleActivity('2004'), new MockBrowser()];
+  const graded = await takeExam(await browser.open(activity, content), 1, 16);
+  expect(offersCertificate(graded)).toBe(true);
+  await browser.dispatch('pagehide');
+  const practice = await takeExam(await browser.open(activity, content), 2, 16);
+  expect(lmsLaunch.get()?.mode).toBe('review');
+  expect([graded, practice].map(offersCertificate)).toEqual([true, false]);
 });

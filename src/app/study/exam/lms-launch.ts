@@ -8,6 +8,8 @@ export interface LmsLaunch {
   readonly recorded: ScormResult;
   /** Whether the exam can be taken only once in this LMS attempt. */
   readonly isOneSitting: boolean;
+  /** The certificate numbers of the sittings that earlier, graded sessions recorded. */
+  readonly gradedSittings?: readonly string[];
 }
 
 /** Set by a SCORM package before the game starts. Null outside a package. */

@@ -1,6 +1,12 @@
-import { awardsCertificate, type ExamEvidence, type ExamResult, PASS_SCORE } from '#exam';
+import {
+  awardsCertificate,
+  type ExamEvidence,
+  type ExamResult,
+  formatCertificateNumber,
+  PASS_SCORE,
+} from '#exam';
 import { createStore } from '../../platform/store/external-store.ts';
-import { isUngradedLaunch } from './lms-launch.ts';
+import { isUngradedLaunch, lmsLaunch } from './lms-launch.ts';
 
 /** The points that are needed to pass. Only a SCORM package changes it, before the game starts. */
 export const passingScore = createStore(PASS_SCORE);
@@ -15,6 +21,10 @@ export function setPassMark(passMark: number | undefined): void {
 export const meetsPassingScore = ({ points }: Pick<ExamResult, 'points'>): boolean =>
   points >= passingScore.get();
 
+/** Whether a sitting was taken in an LMS session that is not graded. A review also shows graded ones. */
+export const isUngradedSitting = (evidence: ExamEvidence): boolean =>
+  isUngradedLaunch() && !lmsLaunch.get()?.gradedSittings?.includes(formatCertificateNumber(evidence));
+
 /** A lower pass mark does not earn a certificate, because the evidence file records the standard result. */
 export const offersCertificate = (evidence: ExamEvidence): boolean =>
-  !isUngradedLaunch() && awardsCertificate(evidence) && meetsPassingScore(evidence.result);
+  !isUngradedSitting(evidence) && awardsCertificate(evidence) && meetsPassingScore(evidence.result);

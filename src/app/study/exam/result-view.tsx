@@ -26,8 +26,7 @@ import { QuestionView } from '../questions/question.tsx';
 import { ExamDisclaimer } from './exam-disclaimer.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
 import { formatAssessmentScore, useDateTimeFormatter } from './exam-summary.ts';
-import { isUngradedLaunch } from './lms-launch.ts';
-import { meetsPassingScore, offersCertificate, passingScore } from './passing-score.ts';
+import { isUngradedSitting, meetsPassingScore, offersCertificate, passingScore } from './passing-score.ts';
 import { ReadinessLinks } from './readiness-links.tsx';
 
 const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
@@ -98,7 +97,7 @@ function Result(props: ResultViewProps) {
               ? t(`assessment:${assessment}.rule`)
               : t('result.needed', { points: passingScore.get() })}
           </p>
-          {isUngradedLaunch() && <p>{t('lms.noCertificate')}</p>}
+          {isUngradedSitting(evidence) && <p>{t('lms.noCertificate')}</p>}
           {isPassed && !result.isPassed && <p>{t('result.certificateNeeds', { points: PASS_SCORE })}</p>}
           {result.points < 1000 && note !== undefined && <p>{note}</p>}
           <div className="app-row">
