@@ -7,12 +7,14 @@ import { requireSeat } from './admission/seat-sessions.ts';
 import { hasParentCourse, isLabSeat } from './class-kinds.ts';
 import { getSeatOutlook, openLabSeat } from './lab-seat.ts';
 import { HttpError } from './requests.ts';
+import { addScriptRoutes } from './script-routes.ts';
 import type { ServerServices } from './services.ts';
 
 /** The routes that a trainee's browser uses to join a class and open its seat. */
 export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store } = services;
   addJoinRoutes(app, services);
+  addScriptRoutes(app, services);
 
   addRoute(app, seatRoutes.rename, async ({ request, readBody }) => {
     const { name } = readBody();

@@ -216,6 +216,7 @@ export { listStatusOutcomes, type StatusOutcome } from './status-outcomes.ts';
 export { type ChartTransition, listTransitions } from './transitions.ts';
 export {
   type EditorDraft,
+  EMPTY_WORKSPACE,
   isEmptyWorkspace,
   isWorkspace,
   mergeFiles,

@@ -30,7 +30,7 @@ export interface WorkspaceStore {
   subscribe(listener: () => void): () => void;
 }
 
-const EMPTY_WORKSPACE: Workspace = { files: [], drafts: [] };
+export const EMPTY_WORKSPACE: Workspace = { files: [], drafts: [] };
 
 export const isEmptyWorkspace = ({ files, drafts }: Workspace): boolean => files.length + drafts.length === 0;
 

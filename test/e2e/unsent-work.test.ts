@@ -8,7 +8,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, downloadWith, joinClass } from '../support/class/pages.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importText, turnOffRackRoom, waitForPendingWrites } from '../support/screens/game-page.ts';
+import { turnOffRackRoom, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const fixture = setUpServerAndBrowser();
@@ -104,7 +104,7 @@ it.each([
   ['class', { lab: LAB }, ['Cy']],
   ['team', { lab: LAB, teams: 2 }, ['Dee', 'Eli']],
 ] as const)(
-  'a script in a %s lab survives closing the tab, and is in the exported progress',
+  'a script in a %s lab survives closing the tab, is exported, and comes from the server on another computer',
   async (mode, activity, names) => {
     const [page = expect.fail()] = await startLab(activity, names);
     const edit = async () => {
@@ -113,6 +113,10 @@ it.each([
       await page.keyboard.press('Enter');
       return page.getByLabel(/^Notepad/);
     };
+    const uploaded = page.waitForResponse(
+      (response) =>
+        response.ok() && response.request().postData()?.includes('"lines":["Get-ClusterNode"') === true,
+    );
     await (await edit()).fill('Get-ClusterNode');
     await page.keyboard.press('Control+s');
     // A new tab has no session storage.
@@ -125,13 +129,11 @@ it.each([
     const lab = page.url();
     await page.goto(`${fixture.server.url}/#/settings`);
     const exported = await downloadWith(page.getByRole('button', { name: 'Export progress' }));
+    expect(exported.toString()).toContain('drain.ps1');
+    await uploaded;
     await waitForPendingWrites(page);
     await page.evaluate(FORGET_WORK);
-    await importText(page, exported.toString());
-    await page
-      .getByText(/imported/)
-      .first()
-      .waitFor();
+    await page.goto('about:blank');
     await page.goto(lab);
     if (mode === 'class') await closeBriefing(page);
     expect(await (await edit()).inputValue()).toBe('Get-ClusterNode');

@@ -1,5 +1,6 @@
 import { z } from 'zod/mini';
 import {
+  BYTES_PER_MB,
   gradingRules,
   ownResultSchema,
   type Round,
@@ -10,7 +11,7 @@ import {
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import { readonlyObject, unchecked } from '#schema';
-import type { RecordedRun } from '#session';
+import { isWorkspace, type RecordedRun, type Workspace } from '#session';
 import { route } from '../route.ts';
 
 const gradingOutlookSchema = readonlyObject({
@@ -40,6 +41,8 @@ export interface SeatResponse
   readonly kept: { readonly attempt: number; readonly seq: number };
 }
 
+const workspaceSchema = z.custom<Workspace>(isWorkspace);
+
 type SeatReply =
   | SeatResponse
   | { readonly isExam: true; readonly coursePin?: string | undefined }
@@ -51,6 +54,11 @@ export const seatRoutes = {
   getGrading: route('GET', '/class/seat/grading', { response: gradingOutlookSchema }),
   getResult: route('GET', '/class/seat/result', { response: ownResultSchema }),
   rename: route('POST', '/class/seat/name', { body: seatNameRequestSchema }),
+  getScripts: route('GET', '/class/seat/scripts/:level', { response: z.nullable(workspaceSchema) }),
+  saveScripts: route('POST', '/class/seat/scripts/:level', {
+    body: workspaceSchema,
+    bodyLimit: 2 * BYTES_PER_MB,
+  }),
   signOut: route('DELETE', '/class/seat/session'),
   /** Takes the token of a request for admission. `token` is the seat's, once the instructor has agreed. */
   getRequest: route('GET', '/class/seat/request', {

@@ -14,6 +14,7 @@ import { votesMigration } from './migrations/011-votes.ts';
 import { teamsMigration } from './migrations/012-teams.ts';
 import { teamActivityMigration } from './migrations/013-team-activity.ts';
 import { admissionMigration } from './migrations/014-admission.ts';
+import { scriptsMigration } from './migrations/015-scripts.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -38,6 +39,7 @@ export const MIGRATIONS: Migrations = {
   '012-teams': teamsMigration,
   '013-team-activity': teamActivityMigration,
   '014-admission': admissionMigration,
+  '015-scripts': scriptsMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

@@ -14,6 +14,7 @@ import type {
 } from '#classroom';
 import type { ExamEvidence, LabRun, StoredExamSettings, TimedExamAction, UnverifiedLabDecision } from '#exam';
 import type { CompiledLevel } from '#levels';
+import type { Workspace } from '#session';
 import type { ExamSessionContent } from '../exam/exam-content.ts';
 import type { Json } from './json.ts';
 
@@ -53,6 +54,7 @@ export interface Tables {
   activity_seats: OfSeat & { trainee: string };
   trainee_details: OfSeat & { student_id: string; email: string };
   levels: { hash: string; body: Json<CompiledLevel> };
+  seat_scripts: OfSeat & { level: string; body: Json<Workspace> };
   seat_levels: OfSeat & { body: Json<CompiledLevel> };
   orders: { class: string; n: number; id: string; given: number; body: Json<InstructorCommandBody> };
   pieces: OfSeat & { attempt: number; first: number; last: number; entries: Json<readonly LogEntry[]> };
@@ -131,6 +133,7 @@ export const SEAT_TABLES = [
   'activity_seats',
   'trainee_details',
   'seat_levels',
+  'seat_scripts',
   'pieces',
   'states',
   'past_states',

@@ -144,6 +144,25 @@ function declareTokenTests(): void {
     expect(outcomes).toEqual(['404 noSeat', '404 noSeat', 'ok', 'ok']);
   });
 
+  it("keeps a trainee's scripts for their own browsers only", async () => {
+    const course = await openCourse([LAB]);
+    await course.setState(0, 'open');
+    const enter = async (name: string, code?: string) =>
+      as((await (await join(course, name, code)).enter(course.activities[0])).token);
+    const [anna, ben] = [await enter('Anna'), await enter('Ben')];
+    const scriptsWith = (text: string) => ({
+      files: [],
+      drafts: [{ node: 'NODE1', path: 'C:\\a.ps1', text }],
+    });
+    for (const text of ['first', 'second'])
+      await anna.request('POST', `seat/scripts/${LAB}`, scriptsWith(text));
+    const atHome = await enter('Anna', await course.codeOf('Anna'));
+    expect(await atHome.request('GET', `seat/scripts/${LAB}`)).toEqual(scriptsWith('second'));
+    expect(await ben.request('GET', `seat/scripts/${LAB}`)).toBeNull();
+    expect(await outcomeOf(anna.request('POST', 'seat/scripts/other', scriptsWith('')))).toBe('404 noLevel');
+    expect(await outcomeOf(anna.request('POST', `seat/scripts/${LAB}`, { files: 1 }))).toBe('400 malformed');
+  });
+
   it("does not open a seat with a classmate's session", async () => {
     const course = await openCourse([LAB]);
     const [anna, ben] = [await join(course, 'Anna'), await join(course, 'Ben')];

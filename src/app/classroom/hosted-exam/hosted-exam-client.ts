@@ -31,6 +31,7 @@ import {
   openHostedExamRecord,
   readCachedExamPaper,
 } from './hosted-exam-record.ts';
+import { ServerScripts } from './server-scripts.ts';
 import { releaseExamLock, updateExamLock } from './update-exam-locks.ts';
 
 /** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */
@@ -68,6 +69,7 @@ export class HostedExamClient {
   private unsentRuns: Map<string, LabRun>;
   /** The latest run of each lab. */
   private readonly runs: Map<string, LabRun>;
+  private readonly scripts = new Map<string, ServerScripts>();
 
   constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: OverHandler) {
     this.services = services;
@@ -131,8 +133,16 @@ export class HostedExamClient {
    */
   readonly dispatch = (action: ExamAction): void => this.actor.send({ type: 'act', action });
 
+  scriptsOf(levelId: string): ServerScripts {
+    const scripts = this.scripts.get(levelId) ?? new ServerScripts(this.token, levelId);
+    this.scripts.set(levelId, scripts);
+    return scripts;
+  }
+
   /** Queues a saved lab run for upload. */
   readonly queueRun = (run: RunRecord): void => {
+    const { workspace } = run.save as SaveFile;
+    if (workspace !== undefined) this.scriptsOf(run.levelId).save(workspace);
     const [before, next] = [this.runs.get(run.levelId), saveToRecordedRun(run.save as SaveFile)];
     if (before?.hash === next.hash && before.now === next.now) return;
     this.setRun(run.levelId, next);
@@ -318,7 +328,7 @@ async function downloadLabs(
     if (own !== undefined || level === undefined || run === undefined) continue;
     client.setRun(task.id, run);
     const { restoreLabRun } = await import('./restore-lab-run.ts');
-    const restored = await restoreLabRun(level, task.seed, run);
+    const restored = await restoreLabRun(level, task.seed, run, await client.scriptsOf(task.id).fetch());
     if (restored !== null) await storage.write(key, restored);
   }
 }

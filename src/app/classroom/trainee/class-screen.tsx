@@ -13,7 +13,8 @@ import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
 import { findRemainingCourse, type RemainingCourse } from './course-access.ts';
 import { CoursePage } from './course-page.tsx';
-import { abandonSeat, type FoundSeat, findSeat } from './find-seat.ts';
+import { type FoundSeat, findSeat } from './find-seat.ts';
+import { cancelSeatRequest } from './join-class.ts';
 import { JoinForm } from './join-form.tsx';
 import { parseSlip } from './join-link.ts';
 import { renderLtiLaunchPage } from './lti-launch.tsx';
@@ -98,7 +99,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
         <Waiting
           kind={entry.kind}
           number={entry.kind === 'waits' ? entry.number : ''}
-          onOther={() => pin !== null && void abandonSeat(services, pin).then(enterAgain)}
+          onOther={() => pin !== null && void cancelSeatRequest(services.storage, pin).then(enterAgain)}
         />
       );
     case 'over':
@@ -125,7 +126,7 @@ function Waiting({
       tone="warning"
       title={t(`join.${kind}Title`)}
       problem={kind === 'noServer' ? { error: 'The class server cannot be reached' } : undefined}
-      actions={<ActionButton onPress={onOther}>{t('join.other')}</ActionButton>}
+      actions={kind !== 'noServer' && <ActionButton onPress={onOther}>{t('join.other')}</ActionButton>}
     >
       <p>{t(`join.${kind}`)}</p>
       {number !== '' && <p className="class-request-number">{t('join.number', { number })}</p>}

@@ -3,10 +3,10 @@ import { type DisconnectReason, isSameSeat, SIGNED_OUT } from '#classroom';
 import { apiRequest } from '../../platform/api/api-request.ts';
 import type { AppServices } from '../../platform/services.ts';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import { deleteStoredSeat, readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
+import { readSeat, storeSeatToken } from '../../platform/store/stored-seat.ts';
 import { readHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import { followCourse } from './course-access.ts';
-import { type AdmissionStatus, cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
+import { type AdmissionStatus, fetchSeatRequestStatus } from './join-class.ts';
 
 /** A seat in a lab. The response is null if the server cannot be reached but the run is stored locally. */
 export interface LabSeat {
@@ -59,9 +59,4 @@ export async function findSeat(storage: KeyValueStore, pin: string): Promise<Fou
 /** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */
 export async function storeLtiSeatToken({ storage }: AppServices, pin: string, token: string): Promise<void> {
   await storeSeatToken(storage, pin, token);
-}
-
-/** Withdraws a pending seat request or, if there is none, forgets this browser's seat. */
-export async function abandonSeat({ storage }: AppServices, pin: string): Promise<void> {
-  if (!(await cancelSeatRequest(storage, pin))) await deleteStoredSeat(storage, pin);
 }

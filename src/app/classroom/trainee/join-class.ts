@@ -51,11 +51,10 @@ export async function fetchSeatRequestStatus(
   return null;
 }
 
-/** Withdraws this browser's seat request. Returns false if there was none. */
-export async function cancelSeatRequest(storage: KeyValueStore, pin: string): Promise<boolean> {
+/** Withdraws this browser's seat request, if it has one. */
+export async function cancelSeatRequest(storage: KeyValueStore, pin: string): Promise<void> {
   const token = await storage.read(requestKey(pin));
-  if (typeof token !== 'string') return false;
+  if (typeof token !== 'string') return;
   await storage.remove(requestKey(pin));
   void apiRequest(seatRoutes.cancelRequest(), { token });
-  return true;
 }

@@ -111,7 +111,7 @@ async function createSetup(
 ): Promise<GameSetup<'class'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
   const { storage } = services;
   const isLocal = await isLocalLevel(services, session);
-  await keepSeatFiles(storage, seat, session);
+  await keepSeatFiles(storage, seat, token, session);
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const { layout, isGenerated } = getLevelActivity(session.level);
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.

@@ -9,11 +9,15 @@ import { deleteStoredSeat, readSeat } from '../../platform/store/stored-seat.ts'
 import { deleteHostedExamData, readHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import { releaseExamLock } from '../hosted-exam/update-exam-locks.ts';
 import { forgetCourse } from './course-access.ts';
+import { deleteSeatFiles, hasUnsentFiles } from './seat-files.ts';
+import { listUnsent } from './team/team-storage.ts';
 
 /** Whether this browser has work in an activity that the server lacks, or cannot confirm. */
 export async function hasUnsyncedWork(storage: KeyValueStore, pin: string): Promise<boolean> {
   const stored = await readSeat(storage, pin);
   if (stored === null) return false;
+  if (listUnsent(stored).length > 0 || (stored.seat !== null && (await hasUnsentFiles(storage, stored.seat))))
+    return true;
   const { token, run } = stored;
   const exam = await readHostedExamRecord(storage, pin);
   if (exam !== null) {
@@ -48,7 +52,9 @@ export async function signOutOfCourse(
   if (!response.ok && response.error.code !== 'noSeat' && !isForced) return false;
   await forgetCourse(storage);
   for (const pin of [coursePin, ...activityPins]) {
-    await releaseExamLock(examLocks, (await readSeat(storage, pin))?.token ?? '');
+    const stored = await readSeat(storage, pin);
+    await releaseExamLock(examLocks, stored?.token ?? '');
+    if (stored?.seat) await deleteSeatFiles(storage, stored.seat);
     await deleteStoredSeat(storage, pin);
     await deleteHostedExamData(storage, pin);
   }

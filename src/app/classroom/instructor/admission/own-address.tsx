@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { publicRoutes } from '#api';
-import { readAllCustomLevels } from '../../../game/custom-levels/level-store.ts';
 import { apiRequest } from '../../../platform/api/api-request.ts';
+import { exportCustomLevels } from '../../../platform/progress/progress-file.ts';
 import type { AppServices } from '../../../platform/services.ts';
 import { useServices } from '../../../platform/services.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
@@ -13,7 +13,7 @@ import { isLoopbackUrl } from './use-join-address.ts';
 
 /** Goes to the same page at the loopback address, with this address's custom levels. Returns false on failure. */
 async function moveTo(loopbackUrl: string, services: AppServices): Promise<boolean> {
-  const levels = await readAllCustomLevels(services);
+  const levels = await exportCustomLevels(services.storage);
   const response = await apiRequest(publicRoutes.depositLevels({ body: { levels } }));
   if (response.ok) location.replace(`${loopbackUrl}${location.hash}?levels=${response.value.key}`);
   return response.ok;

@@ -87,7 +87,7 @@ async function createSetup(
   const { deskToken } = visit;
   const access = { token, unsent, updateUnsent: createUnsentUpdater(storage, pin) };
   const team = new TeamLink(session, getAttemptNumber(memory, session), visit, access);
-  await keepSeatFiles(storage, seat, session);
+  await keepSeatFiles(storage, seat, token, session);
   if (deskToken !== null && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
   const host = deskToken === null ? null : createDeskLink(session, memory, deskToken);
   const relayed = createInstructorChannel(session, [], () => {});
