@@ -160,7 +160,7 @@ export const FOLDERS = {
       'i18n/languages',
     ],
     types: [],
-    npm: ['yaml', 'commander', 'sirv', 'open', 'fflate'],
+    npm: ['yaml', 'commander', 'sirv', 'sonic-boom', 'open', 'fflate'],
     node: true,
   },
 };
@@ -372,7 +372,7 @@ const generalRules = [
     {
       couldNotResolve: true,
       pathNot:
-        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/practice-pages|levels|level-files|parallel-forms|performance-tasks|rooms)$',
+        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/practice-pages|levels|level-files|parallel-forms|performance-tasks|question-bank|rooms)$',
     },
   ),
 ];

@@ -224,6 +224,7 @@ export {
   requestIdSchema,
   seatNameRequestSchema,
   seatSelectionSchema,
+  workspaceSchema,
 } from './requests.ts';
 export {
   getExpiryTime,

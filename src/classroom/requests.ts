@@ -1,4 +1,5 @@
 import { z } from 'zod/mini';
+import { isWorkspace, type Workspace } from '#session';
 import { createTextLineSchema, hash, id, MAX_DISPLAY_NAME_LENGTH } from './fields.ts';
 
 /** An idempotency key, which makes a request safe to repeat. */
@@ -50,3 +51,6 @@ export const passwordChangeSchema = z.strictObject({ password, newPassword: newP
 export const classLockRequestSchema = z.strictObject({ isLocked: z.boolean() });
 /** Validates a list of seat IDs. An empty list selects all seats. */
 export const seatSelectionSchema = z.strictObject({ seats: z.array(id).check(z.maxLength(2000)) });
+
+/** Validates the scripts that a trainee has written in a lab. */
+export const workspaceSchema = z.custom<Workspace>(isWorkspace);

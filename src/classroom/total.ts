@@ -1,4 +1,4 @@
-import { roundPercent } from '#exam';
+import { roundPercent } from '#kernel';
 import { type AdjustmentRecord, getCutoff } from './adjustment.ts';
 import { type GradingPolicy, getWeight } from './class-record.ts';
 import type { CourseActivity, Grade, GradebookCell, GradeStatus } from './gradebook.ts';

@@ -1,9 +1,9 @@
+import { roundPercent } from '#kernel';
 import { isCorrectAnswer } from './answer.ts';
 import type { ExamAttempt, ExamTask } from './exam-attempt.ts';
 import type { Exam } from './exam-schema.ts';
 import { getLevelWorth } from './performance-task.ts';
 import type { QuestionBank } from './question-bank.ts';
-import { roundPercent } from './round-percent.ts';
 
 /** An exam objective needs at least this many tasks to get its own score. */
 const MIN_TASKS_PER_OBJECTIVE = 3;

@@ -168,5 +168,4 @@ export {
   type Syllabus,
   syllabusSchema,
 } from './question-schema.ts';
-export { roundPercent } from './round-percent.ts';
 export { findSupplement, selectCoreContent } from './supplements.ts';

@@ -10,6 +10,7 @@ export { mapValues } from './map-values.ts';
 export { cancelTimer, enqueue, type QueuedEvent, type QueueItem, queuePriorities } from './queue.ts';
 export { err, ok, type Result } from './result.ts';
 export { drawRandom, drawRandomBetween, type RngState } from './rng.ts';
+export { roundPercent } from './round-percent.ts';
 export { shuffled } from './shuffled.ts';
 export type { StatechartEffect } from './statechart-actions.ts';
 export {

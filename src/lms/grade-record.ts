@@ -1,4 +1,5 @@
-import { type GradingVersion, roundPercent } from '#exam';
+import type { GradingVersion } from '#exam';
+import { roundPercent } from '#kernel';
 import type { LmsPackageConfig } from './lms-package.ts';
 import type { ScormResult } from './scorm-api.ts';
 

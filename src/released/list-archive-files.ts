@@ -1,5 +1,4 @@
 import { simVersion } from '#domain';
-import { isPerformanceTask } from '#exam';
 import { archiveFileNames } from './archive-format.ts';
 import { loadReleaseIndex } from './load-archive.ts';
 import { releases } from './releases.ts';
@@ -26,7 +25,9 @@ export async function listArchiveFiles({ levelIds, hasExams }: ArchiveSelection)
 }
 
 /** Lists the files of the `archive` folder that have the questions and performance tasks, with their keys. */
-export async function listArchivedKeyFiles(): Promise<readonly string[]> {
+export async function listArchivedKeyFiles(
+  isPerformanceTask: (levelId: string) => boolean,
+): Promise<readonly string[]> {
   const indexes = await Promise.all(releases.map(loadReleaseIndex));
   return indexes
     .flatMap(({ levels, questionIndex, questionPacks }) => [

@@ -17,7 +17,7 @@ import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
   .map((name) => join('docs', name))
-  .concat('README.md', join(LEVELS_PAGE))
+  .concat('README.md', 'CHANGELOG.md', join(LEVELS_PAGE))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 
 const listPagesIn = (folder: string) => pages.filter(({ path }) => dirname(path) === join(folder));

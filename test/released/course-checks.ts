@@ -32,16 +32,16 @@ function withTeamMembers({ mistakes, topics }: CourseReview, { activities }: Gra
   return { mistakes: corrected.sort((a, b) => b.trainees - a.trainees), topics };
 }
 
+/** A review's findings are not stored. They are computed in the background, and have their own test. */
+const getStoredReview = (release: string, review: CourseReview, gradebook: Gradebook) =>
+  release === '13'
+    ? withTeamMembers(review, gradebook)
+    : { mistakes: review.mistakes, topics: review.topics };
+
 /** Checks the results of the recorded courses. */
 export function checkCourseResults(upgrade: Upgrade): void {
   const { course, responses, team, yearResults } = readCourses(upgrade);
   const gradebook = responses[`trainer/classes/${course.id}/gradebook`] as Gradebook;
-
-  /** A review's findings are not stored. They are computed in the background, and have their own test. */
-  const getStoredReview = (review: CourseReview) =>
-    upgrade.release === '13'
-      ? withTeamMembers(review, gradebook)
-      : { mistakes: review.mistakes, topics: review.topics };
 
   /** Checks the data that courses have stored since rules version 13. */
   async function expectTeamYearVotesAndVoidedGrade(
@@ -78,7 +78,9 @@ export function checkCourseResults(upgrade: Upgrade): void {
   it('keeps the class list, gradebooks, homework deadlines, course review and plan', async () => {
     for (const [path, response] of Object.entries(responses))
       expect(await upgrade.server.instructor.request('GET', path), path).toMatchObject(
-        path.endsWith('/review') ? getStoredReview(response as CourseReview) : response,
+        path.endsWith('/review')
+          ? getStoredReview(upgrade.release, response as CourseReview, gradebook)
+          : response,
       );
   });
 
@@ -97,20 +99,7 @@ export function checkCourseResults(upgrade: Upgrade): void {
     expect(listGrades(await read('gradebook'))).toEqual(listGrades(gradebook));
   });
 
-  if (listVersionsWith('assessments.json', [upgrade.release]).length > 0)
-    it('keeps the learning gain, and the tokens and personal codes of a roster', async () => {
-      const { url, instructor } = upgrade.server;
-      const recorded = readJsonFixture<AssessmentFixture>(`${upgrade.release}/assessments.json`);
-      const { id, pin } = recorded.course;
-      expect(await instructor.request('GET', `trainer/courses/${id}/test-results`)).toMatchObject(
-        recorded.results,
-      );
-      for (const { name, code, token } of recorded.trainees)
-        for (const one of [token, (await CourseTrainee.join(url, pin, name, code)).token])
-          expect(await new InstructorClient(url).setToken(one).request('GET', 'course')).toMatchObject({
-            trainee: { name, code },
-          });
-    });
+  if (listVersionsWith('assessments.json', [upgrade.release]).length > 0) checkAssessments(upgrade);
 
   it('loads the course archive with the same grades', async () => {
     const { url, instructor: trainer } = upgrade.server;
@@ -204,5 +193,21 @@ function checkGradingSwitch(upgrade: Upgrade, course: ClassRecord): void {
     expect(await readGradebook()).toEqual(before);
     await upgrade.server.instructor.request('POST', `trainer/courses/${course.id}/grading`, { version: 2 });
     expect(await readGradebook()).toMatchObject({ activities: preview.activities, rows: preview.rows });
+  });
+}
+
+function checkAssessments(upgrade: Upgrade): void {
+  it('keeps the learning gain, and the tokens and personal codes of a roster', async () => {
+    const { url, instructor } = upgrade.server;
+    const recorded = readJsonFixture<AssessmentFixture>(`${upgrade.release}/assessments.json`);
+    const { id, pin } = recorded.course;
+    expect(await instructor.request('GET', `trainer/courses/${id}/test-results`)).toMatchObject(
+      recorded.results,
+    );
+    for (const { name, code, token } of recorded.trainees)
+      for (const one of [token, (await CourseTrainee.join(url, pin, name, code)).token])
+        expect(await new InstructorClient(url).setToken(one).request('GET', 'course')).toMatchObject({
+          trainee: { name, code },
+        });
   });
 }

@@ -112,7 +112,7 @@ export async function resumeExam(url: string, release: string): Promise<void> {
   if (task?.kind !== 'room' || level === undefined || run === undefined)
     throw new Error('The lab is missing');
   const session = play(
-    await open((await restoreLabRun(level, task.seed, run))?.save),
+    await open((await restoreLabRun(level, task.seed, run, null))?.save),
     withExtraHour(remaining.lab),
   );
   await client.request('POST', 'exam/news', {

@@ -8,10 +8,11 @@ import {
   type Seat,
   seatNameRequestSchema,
   ungradedReasons,
+  workspaceSchema,
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import { readonlyObject, unchecked } from '#schema';
-import { isWorkspace, type RecordedRun, type Workspace } from '#session';
+import type { RecordedRun } from '#session';
 import { route } from '../route.ts';
 
 const gradingOutlookSchema = readonlyObject({
@@ -40,8 +41,6 @@ export interface SeatResponse
   readonly isFinished?: boolean | undefined;
   readonly kept: { readonly attempt: number; readonly seq: number };
 }
-
-const workspaceSchema = z.custom<Workspace>(isWorkspace);
 
 type SeatReply =
   | SeatResponse

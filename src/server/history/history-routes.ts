@@ -56,17 +56,7 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
     return {};
   });
 
-  addRoute(app, historyRoutes.listTrainees, async ({ params }) => ({
-    trainees: await listStoredTrainees(store.db, await historyIdOf(params.id)),
-  }));
-
-  addRoute(app, historyRoutes.eraseTrainee, async ({ params, instructor }) => {
-    const author = await getAuthorship(services, instructor);
-    const root = await getRoot(store, params.id);
-    const logErasure = () => app.log.warn({ class: root.id, by: author.by }, 'A trainee was erased');
-    await services.snapshots.erase(() => eraseTrainee(store, root, params.trainee, author, logErasure));
-    return {};
-  });
+  addErasureRoutes(app, services);
 
   addRoute(app, historyRoutes.list, async ({ params }) => {
     const historyId = await historyIdOf(params.id);
@@ -91,5 +81,20 @@ export function addHistoryRoutes(app: FastifyInstance, services: ServerServices)
       await purge(store, historyId, n, author);
       app.log.warn({ class: historyId, entry: n, by: author.by }, 'Removed work was deleted permanently');
     });
+  });
+}
+
+function addErasureRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store } = services;
+  addRoute(app, historyRoutes.listTrainees, async ({ params }) => ({
+    trainees: await listStoredTrainees(store.db, (await getRoot(store, params.id)).id),
+  }));
+
+  addRoute(app, historyRoutes.eraseTrainee, async ({ params, instructor }) => {
+    const author = await getAuthorship(services, instructor);
+    const root = await getRoot(store, params.id);
+    const logErasure = () => app.log.warn({ class: root.id, by: author.by }, 'A trainee was erased');
+    await services.snapshots.erase(() => eraseTrainee(store, root, params.trainee, author, logErasure));
+    return {};
   });
 }

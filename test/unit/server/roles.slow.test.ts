@@ -33,6 +33,7 @@ const PUBLIC_ROUTES = [
   'GET /class/about',
   'GET /class/health',
   'GET /class/key',
+  'GET /class/withheld',
   'GET /class/certificates/:code',
   'POST /class/join',
   'POST /class/trainer',

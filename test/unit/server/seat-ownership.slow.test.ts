@@ -131,7 +131,9 @@ function declareTokenTests(): void {
     await replaceCode(trainees[host] ?? expect.fail());
     expect(await outcomeOf(desk.request('GET', 'seat/grading'))).toBe('404 noSeat');
   });
+}
 
+function declareSessionTests(): void {
   it("ends only this browser's tokens at sign-out", async () => {
     const course = await openCourse([LAB]);
     await course.setState(0, 'open');
@@ -234,5 +236,6 @@ describeEachDatabase('seats', (open) => {
   afterAll(() => server.close());
   declareRosterTests();
   declareTokenTests();
+  declareSessionTests();
   declarePaperTests();
 });

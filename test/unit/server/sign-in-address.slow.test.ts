@@ -46,7 +46,7 @@ async function signIn({ app, password }: TestServer, remoteAddress: string, head
   return response.json().code ?? 'ok';
 }
 
-describeEachDatabase('the network', (open) => {
+describeEachDatabase('signing in', (open) => {
   it("carries a password over plain HTTP only on the server's computer", async () => {
     const server = await start(await open());
     const forwarded = { 'x-forwarded-for': CLASSMATE };
@@ -77,7 +77,9 @@ describeEachDatabase('the network', (open) => {
     );
     expect(await signIn(await start(await open(), { allowHttpSignIn: true }), CLASSMATE)).toBe('ok');
   });
+});
 
+describeEachDatabase("the server's addresses", (open) => {
   it("offers a real adapter first, and keeps the instructor's choice when its address changes", async () => {
     let interfaces = LAPTOP;
     const server = await start(await open(), { getNetworkInterfaces: () => interfaces });

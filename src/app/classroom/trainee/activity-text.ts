@@ -5,8 +5,8 @@ import {
   type GradebookCell,
   OWN_DESIGN,
 } from '#classroom';
-import { roundPercent } from '#exam';
 import { i18n, selectTranslation, t } from '#i18n';
+import { roundPercent } from '#kernel';
 import { findModule } from '../../platform/progress/course-order.ts';
 import { localize } from '../../shell/module-title.ts';
 

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { type CourseTestResults, type Gain, measureGain, roundPercent, type TestResults } from '#exam';
+import { type CourseTestResults, type Gain, measureGain, type TestResults } from '#exam';
 import { i18n, selectTranslation } from '#i18n';
+import { roundPercent } from '#kernel';
 import { Card } from '../../shell/controls/card.tsx';
 import './gain-table.css';
 

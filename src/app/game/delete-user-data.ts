@@ -1,14 +1,14 @@
-import { emptyProgress } from '../../platform/progress/progress.ts';
-import { hasDiskCopy } from '../../platform/routes/page-host.ts';
-import type { AppServices } from '../../platform/services.ts';
-import { clearSessionValues } from '../../platform/store/session-value.ts';
-import { defaultSettings } from '../../platform/store/settings.ts';
-import { getCopyWriter } from '../disk-copy/copy-writer.ts';
+import { emptyProgress } from '../platform/progress/progress.ts';
+import { hasDiskCopy } from '../platform/routes/page-host.ts';
+import type { AppServices } from '../platform/services.ts';
+import { clearSessionValues } from '../platform/store/session-value.ts';
+import { defaultSettings } from '../platform/store/settings.ts';
+import { getCopyWriter } from './disk-copy/copy-writer.ts';
 
 /** Deletes everything in this browser and its copy on disk. If the copy cannot be deleted, rejects and keeps both. */
 export async function deleteAllData(services: AppServices): Promise<void> {
   // An open game would otherwise be resumed from memory and saved again.
-  await (await import('../run-actor.ts')).closeGame(services);
+  await (await import('./run-actor.ts')).closeGame(services);
   if (hasDiskCopy()) await getCopyWriter(services).erase(() => clearBrowser(services));
   else await clearBrowser(services);
 }
