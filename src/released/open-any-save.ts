@@ -61,6 +61,7 @@ export async function withOriginalMedalCriteria(
   const engine = await loadArchivedEngine(base.rules);
   if (engine === null) return session;
   const criteria = engine.medalCriteria(level, seed);
-  const state = { report: null, takenBack: session.takenBack(), workspace: session.workspace.get() };
+  // The session can be an archived engine's, which has no `workspace`.
+  const state = { report: null, takenBack: session.takenBack(), workspace: session.save().workspace };
   return resume(level, seed, { ...base, criteria }, state);
 }

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import { publicRoutes } from '#api';
-import { getKeyFilePrefix, isPerformanceTask, isPerformanceTask, type KeyHold, type KeySet, keySets } from '#exam';
+import { getKeyFilePrefix, isPerformanceTask, type KeyHold, type KeySet, keySets } from '#exam';
 import { listArchivedKeyFiles } from '#released';
 import { addRoute } from '../add-route.ts';
 import type { ServerServices } from '../services.ts';
@@ -21,7 +21,9 @@ async function listKeySetsAt(url: string): Promise<readonly KeySet[]> {
   if (!PLAIN_PATH.test(path)) return keySets;
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (!path.includes('/archive/')) return keySets.filter((set) => name.startsWith(getKeyFilePrefix(set)));
-  return (await listArchivedKeyFiles(isPerformanceTask)).some((file) => name.startsWith(file)) ? ['bank'] : [];
+  return (await listArchivedKeyFiles(isPerformanceTask)).some((file) => name.startsWith(file))
+    ? ['bank']
+    : [];
 }
 
 type KeySetFinder = (paper: Paper) => Promise<KeySet | null>;
