@@ -42,7 +42,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     'src/session/*save*': ['levels/save-mutations', 'unit/session/resume', ...EARLIER_SAVES],
     'src/app/platform/{store,progress}': [
       'released/{user-data,scorm}',
-      'e2e/{bad-storage,study-plan,upgrade}',
+      'e2e/{bad-storage,disk-copy,study-plan,upgrade}',
     ],
     'src/{domain/run,session/{scoring,counterfactual,findings}}': [...SCORING, 'unit/{domain/run,session}/*'],
     'src/server/lti': ['unit/server/*{lti,lms}*', 'e2e/lti*'],
@@ -98,6 +98,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/app/classroom': [
       'unit/app/{exam-sync,course-plans,handouts}',
+      'e2e/{admission,answer-keys,explained-causes,late-submissions,retention,unsent-work}',
       'e2e/{*class*,closing-a-lab,course,grading,presenter,lesson,handouts,instructor-*,exam-session-tools,trusted-results,lti*}',
     ],
     'src/app/study': [

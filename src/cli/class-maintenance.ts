@@ -73,8 +73,10 @@ export async function runRestoreCommand(
     return await runTask(options, { setDamagedFilesAside }, output, async (database) => {
       aside = (await replaceDatabase(database, snapshots, path, file === undefined)) ?? aside;
       const classes = await (await ClassStore.open(database)).classes();
+      const activities = new Set(classes.flatMap((one) => (one.kind === 'course' ? one.activities : [])));
+      const standalone = classes.filter(({ id }) => !activities.has(id));
       const note = aside === null ? '' : `\nThe damaged data has been set aside in ${aside}`;
-      return `${name} was restored. Total number of classes and exam sessions: ${classes.length}. Start the server, and sign in with the password that was valid at that time.${note}`;
+      return `${name} was restored. Courses, classes and exam sessions: ${standalone.length}. Start the server, and sign in with the password that was valid at that time.${note}`;
     });
   } catch (error) {
     return reportStorageError(error, options, output);

@@ -27,7 +27,7 @@ export function addScriptRoutes(app: FastifyInstance, { store, exams }: ServerSe
 
   addRoute(app, seatRoutes.saveScripts, async ({ request, params: { level }, readBody }) => {
     const seat = await requireSeat(store, request);
-    if (!(await hasLevel(seat.class, level))) throw new HttpError(404, 'noLevel', level);
+    if (!(await hasLevel(seat.class, level))) throw new HttpError(404, 'noSeat');
     const body = toJson(readBody());
     await insertForSeat(store.db, 'seat_scripts', seat.id, { level, body });
     await store.db

@@ -142,7 +142,7 @@ async function transferSeat(page: Page, first: Page, joinUrl: string): Promise<P
   await button(first, 'Raise hand').click();
   await page.getByText('hand raised').waitFor();
   const replacement = await joinInBrowser(joinUrl, '=anna');
-  await replacement.getByText('This name is already in use').waitFor();
+  await replacement.getByText('Waiting for the instructor').waitFor();
   await button(page, /Admit/).click();
   await replacement.getByText('Joined as =Anna').waitFor();
   await replacement

@@ -19,6 +19,7 @@ import { openSqlite } from '#server';
 import { createClassCliCommand } from '../../src/cli/class-command.ts';
 import { offerPasswordReset, RESET_PROMPT } from '../../src/cli/password-prompt.ts';
 import { runCliCommand } from '../../src/cli/run-command.ts';
+import { migrate } from '../../src/server/store/migrate.ts';
 import { isDataTable } from '../../src/server/store/tables.ts';
 import { latestVersion, readFixture } from '../released/fixtures.ts';
 import { Candidate } from '../support/class/candidate.ts';
@@ -211,6 +212,8 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
     'mine',
     join('mine', 'level.yaml'),
   ]);
+  // A restore also migrates the data.
+  await migrate(openSqlite(join(source, 'classes.db')));
   const rows = (folder: string, table: string) =>
     openSqlite(join(folder, 'classes.db')).all(`select * from ${table}`);
   for (const table of ['seats', 'pieces', 'orders', 'levels', 'facts', 'exam_acts', 'exam_results'])
@@ -245,7 +248,8 @@ it("restores the custom content and every data table of the latest release's dat
   expect(tables).toEqual(expect.arrayContaining(['seats', 'teams', 'votes']));
   // A restore skips the command numbers that browsers may have received since the backup.
   await original.all('update classes set orders = orders + 100000');
-  // A later migration can add columns.
+  // A restore also migrates the data.
+  await migrate(original);
   for (const query of tables.map((table) => `select * from ${table} order by 1, 2`))
-    expect(await restored.all(query), query).toMatchObject(await original.all(query));
+    expect(await restored.all(query), query).toEqual(await original.all(query));
 });

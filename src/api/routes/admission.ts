@@ -8,8 +8,10 @@ const seatRequestSchema = readonlyObject({
   name: z.string(),
   /** The waiting browser shows the same number, so the instructor can tell who is asking. */
   number: z.string(),
-  /** Whether the name is new, on the roster and still unused, or in use. */
-  kind: z.enum(['new', 'roster', 'taken']),
+  /** `roster` is an unused name on the roster, and `unlisted` is a new name while the roster has such names. */
+  kind: z.enum(['new', 'unlisted', 'roster', 'taken']),
+  /** Another browser is asking for the same name. */
+  isContested: z.boolean(),
 });
 export type SeatRequest = z.infer<typeof seatRequestSchema>;
 

@@ -12,6 +12,7 @@ import {
   deleteRequests,
   deleteRequestsFor,
   listPendingRequests,
+  listWaitingRequests,
   markAdmitted,
   toRequestNumber,
 } from './seat-requests.ts';
@@ -51,9 +52,26 @@ async function admit(services: ServerServices, target: AnyClass, requests: reado
   }
 }
 
-function describeRequest({ token, name }: PendingRequest, trainee: Trainee | undefined): SeatRequest {
-  const kind = trainee === undefined ? 'new' : trainee.hasJoined ? 'taken' : 'roster';
-  return { id: token, name: trainee?.name ?? name, number: toRequestNumber(token), kind };
+/** Describes requests in the order of their names, so that those for the same name are adjacent. */
+function describeRequests(
+  requests: readonly PendingRequest[],
+  trainees: readonly Trainee[],
+): readonly SeatRequest[] {
+  const byName = new Map(trainees.map((one) => [toNameKey(one.name), one]));
+  const unknown = trainees.some(({ hasJoined }) => !hasJoined) ? 'unlisted' : 'new';
+  const keys = requests.map(({ name }) => toNameKey(name));
+  return requests
+    .map(({ token, name }): SeatRequest => {
+      const trainee = byName.get(toNameKey(name));
+      return {
+        id: token,
+        name: trainee?.name ?? name,
+        number: toRequestNumber(token),
+        kind: trainee === undefined ? unknown : trainee.hasJoined ? 'taken' : 'roster',
+        isContested: keys.filter((key) => key === toNameKey(name)).length > 1,
+      };
+    })
+    .sort((a, b) => a.name.localeCompare(b.name) || a.id.localeCompare(b.id));
 }
 
 /** Adds the instructor's routes for the admission lock, requests for admission and personal codes. */
@@ -71,10 +89,9 @@ export function addAdmissionRoutes(app: FastifyInstance, services: ServerService
   });
 
   addRoute(app, admissionRoutes.listRequests, async ({ params }) => {
-    const pending = await listPendingRequests(store.db, (await getClass(params.id)).id);
+    const pending = await listWaitingRequests(store.db, (await getClass(params.id)).id);
     const trainees = pending.length === 0 ? [] : await courses.roster.list(params.id);
-    const byName = new Map(trainees.map((one) => [toNameKey(one.name), one]));
-    return { requests: pending.map((one) => describeRequest(one, byName.get(toNameKey(one.name)))) };
+    return { requests: describeRequests(pending, trainees) };
   });
 
   addRoute(app, admissionRoutes.answerRequests, async ({ params, readBody }) => {

@@ -10,7 +10,7 @@ import type { ServerServices } from '../services.ts';
 import { isTeamLab } from '../team/team-seats.ts';
 import { addStandaloneSeat } from './add-seat.ts';
 import { createCourseAdmission } from './course-admission.ts';
-import { addRequest, deleteRequests, findRequest, toRequestNumber } from './seat-requests.ts';
+import { addRequest, deleteRequests, pollRequest, toRequestNumber } from './seat-requests.ts';
 import { getSession, requireSeat, signOut } from './seat-sessions.ts';
 
 /** Trainees enter an activity only through its course, and an LMS course only through the LMS. */
@@ -77,7 +77,7 @@ export function addJoinRoutes(app: FastifyInstance, services: ServerServices): v
 
   addRoute(app, seatRoutes.getRequest, async ({ request }) => {
     const secret = getBearerToken(request);
-    const found = await findRequest(store.db, hashToken(secret));
+    const found = await pollRequest(store.db, hashToken(secret));
     if (found === undefined) throw new HttpError(404, 'noSeat');
     const number = toRequestNumber(found.token);
     if (found.admitted === null) return { number, token: null };

@@ -50,7 +50,7 @@ export interface Tables {
     code_salt: Generated<string>;
   };
   seat_sessions: OfSeat & { token: string };
-  seat_requests: { token: string; class: string; name: string; made: number; admitted: string | null };
+  seat_requests: { token: string; class: string; name: string; seen: number; admitted: string | null };
   activity_seats: OfSeat & { trainee: string };
   trainee_details: OfSeat & { student_id: string; email: string };
   levels: { hash: string; body: Json<CompiledLevel> };

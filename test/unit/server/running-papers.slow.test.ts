@@ -104,7 +104,7 @@ describe.each(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])('on %s', (da
 
     it('is hidden again after its release while a trainee with an extension is answering', async () => {
       const course = await openCourse(QUIZ);
-      const [anna, bert] = [await take(course, 'Anna'), await join(course, 'Bert')];
+      const [bert, anna] = [await join(course, 'Bert'), await take(course, 'Anna')];
       const [quiz, { id }] = [course.activities[0], (await bert.progress()).trainee];
       await post(`exams/${quiz}/release`);
       await course.setState(0, 'closed');

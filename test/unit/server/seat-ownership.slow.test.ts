@@ -58,7 +58,10 @@ function declareRosterTests(): void {
     const [anna, impostor] = [await ask(record.pin, 'anna'), await ask(record.pin, 'Anna')];
     const { number, token: early } = await anna();
     const requests = await server.trainer.listRequests(record.id);
-    expect([early, requests]).toMatchObject([null, Array(2).fill({ name: 'Anna', kind: 'roster' })]);
+    expect([early, requests]).toMatchObject([
+      null,
+      Array(2).fill({ name: 'Anna', kind: 'roster', isContested: true }),
+    ]);
     expect(requests.map((one) => one.number).sort()).toEqual([number, (await impostor()).number].sort());
     await server.trainer.answerRequests(
       record.id,
@@ -82,6 +85,18 @@ function declareRosterTests(): void {
       await outcomeOf(code),
       await outcomeOf(other.answerRequests(course.record.id, true, [])),
     ]).toEqual(['404 noSeat', '404 noClass']);
+  });
+
+  it('points out a name that is not on the roster, and hides a request while nobody waits for it', async () => {
+    const { record } = await openCourse([LAB], ['Anna']);
+    const poll = await ask(record.pin, 'Ana');
+    await server.store.db
+      .updateTable('seat_requests')
+      .set({ seen: Date.now() - 120_000 })
+      .execute();
+    expect(await server.trainer.listRequests(record.id)).toEqual([]);
+    await poll();
+    expect(await server.trainer.listRequests(record.id)).toMatchObject([{ name: 'Ana', kind: 'unlisted' }]);
   });
 
   it('erases the requests under the name of an erased trainee', async () => {
@@ -161,7 +176,7 @@ function declareSessionTests(): void {
     const atHome = await enter('Anna', await course.codeOf('Anna'));
     expect(await atHome.request('GET', `seat/scripts/${LAB}`)).toEqual(scriptsWith('second'));
     expect(await ben.request('GET', `seat/scripts/${LAB}`)).toBeNull();
-    expect(await outcomeOf(anna.request('POST', 'seat/scripts/other', scriptsWith('')))).toBe('404 noLevel');
+    expect(await outcomeOf(anna.request('POST', 'seat/scripts/other', scriptsWith('')))).toBe('404 noSeat');
     expect(await outcomeOf(anna.request('POST', `seat/scripts/${LAB}`, { files: 1 }))).toBe('400 malformed');
   });
 

@@ -146,7 +146,7 @@ function ResultNotices({
           </ActionButton>
         </div>
       )}
-      {now.late > 0 && <p className="app-notice">{t('held.late', { count: now.late })}</p>}
+      {now.late > 0 && <p className="app-notice">{t('held.late')}</p>}
     </>
   );
 }

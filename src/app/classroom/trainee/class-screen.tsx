@@ -8,6 +8,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
+import { useHeadingFocus } from '../../shell/heading-focus.ts';
 import { useHiddenNavigation } from '../../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { NoticePage } from '../../shell/notice-page.tsx';
@@ -121,6 +122,7 @@ function Waiting({
   readonly onOther: () => void;
 }) {
   const { t } = useTranslation('class');
+  useHeadingFocus(kind);
   return (
     <NoticePage
       tone="warning"
@@ -128,8 +130,8 @@ function Waiting({
       problem={kind === 'noServer' ? { error: 'The class server cannot be reached' } : undefined}
       actions={kind !== 'noServer' && <ActionButton onPress={onOther}>{t('join.other')}</ActionButton>}
     >
-      <p>{t(`join.${kind}`)}</p>
       {number !== '' && <p className="class-request-number">{t('join.number', { number })}</p>}
+      <p>{t(`join.${kind}`)}</p>
       <p role="status">{t(kind === 'denied' ? 'join.deniedHint' : 'join.asking')}</p>
     </NoticePage>
   );

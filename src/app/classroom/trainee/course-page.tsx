@@ -6,6 +6,7 @@ import type { ApiError } from '../../platform/api/api-request.ts';
 import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useServices } from '../../platform/services.ts';
 import { Card } from '../../shell/controls/card.tsx';
+import { useHeadingFocus } from '../../shell/heading-focus.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ActivityItem, RowButton } from './activity-item.tsx';
 import { ActivityResult } from './activity-result.tsx';
@@ -40,6 +41,7 @@ export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
   useEffect(() => {
     if (isRemoved) onSeatLost();
   }, [isRemoved, onSeatLost]);
+  useHeadingFocus(data === undefined);
   if (data === undefined && problem === null) return <LoadingScreen />;
   return (
     <div className="app-screen">

@@ -41,6 +41,9 @@ export function JoinForm({ pin, slip, isSignedOut, onJoined }: JoinFormProps) {
   const pinField = useRef<HTMLInputElement>(null);
   const nameField = useRef<HTMLInputElement>(null);
   useEffect(() => (pin === null ? pinField : nameField).current?.focus(), [pin]);
+  const actions = useRef<HTMLDivElement>(null);
+  // An error and the field for a code push the buttons down.
+  useEffect(() => void (problem && actions.current?.scrollIntoView({ block: 'nearest' })), [problem]);
   const hasSlip = slip !== undefined;
   useEffect(() => void (hasSlip && form.current?.requestSubmit()), [hasSlip]);
   const join = async (options: Pick<JoinRequest, 'suggestName' | 'asksInstructor'>) => {
@@ -91,7 +94,7 @@ export function JoinForm({ pin, slip, isSignedOut, onJoined }: JoinFormProps) {
           />
           <InputField
             label={t('join.name')}
-            hint={t('join.nameHint')}
+            hint={secret === 'needsCode' ? undefined : t('join.nameHint')}
             ref={nameField}
             name="name"
             defaultValue={slip?.name ?? ''}
@@ -108,17 +111,19 @@ export function JoinForm({ pin, slip, isSignedOut, onJoined }: JoinFormProps) {
                 : formatApiError(problem, t)}
             </p>
           )}
-          <ActionButton type="submit" kind="primary" isDisabled={isSubmitting}>
-            {t('join.go')}
-          </ActionButton>
-          {ADMISSIBLE.includes(problem?.code ?? '') && (
-            <ActionButton
-              isDisabled={isSubmitting}
-              onPress={() => form.current?.reportValidity() && void join({ asksInstructor: true })}
-            >
-              {t('join.ask')}
+          <div ref={actions} className="app-row">
+            <ActionButton type="submit" kind="primary" isDisabled={isSubmitting}>
+              {t('join.go')}
             </ActionButton>
-          )}
+            {ADMISSIBLE.includes(problem?.code ?? '') && (
+              <ActionButton
+                isDisabled={isSubmitting}
+                onPress={() => form.current?.reportValidity() && void join({ asksInstructor: true })}
+              >
+                {t('join.ask')}
+              </ActionButton>
+            )}
+          </div>
         </Form>
         <PrivacyButton kind="quiet" />
         <InstructorLink />

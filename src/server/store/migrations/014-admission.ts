@@ -13,11 +13,12 @@ export const admissionMigration: readonly string[] = [
         and (seats.class = classes.id or seats.class like '%/' || classes.id))`,
   // A random value that replaces a trainee's personal code.
   "alter table seats add column code_salt text not null default ''",
-  // A browser that waits for the instructor. `token` is a hash, and `admitted` is the seat that it was given.
+  // A browser that waits for the instructor. `token` is a hash, `seen` is when it last asked for the answer,
+  // and `admitted` is the seat that it was given.
   `create table seat_requests (token text primary key, class text not null, name text not null,
-    made bigint not null, admitted text)`,
+    seen bigint not null, admitted text)`,
   'create index seat_requests_of_class on seat_requests (class)',
-  `insert into seat_requests (token, class, name, made)
+  `insert into seat_requests (token, class, name, seen)
     select asks, class, name, 0 from seats where asks is not null and id not like '%/%'`,
   // SQLite cannot drop a unique column.
   'update seats set asks = null',

@@ -6,19 +6,13 @@ import { useChanges, useInstructorQuery } from '../instructor-api.ts';
 
 const POLL_MS = 2000;
 
-/** The requests that need no decision between two people: each is the only one for an unused name on the roster. */
-const selectUncontested = (requests: readonly SeatRequest[]): readonly SeatRequest[] =>
-  requests.filter(
-    ({ id, name, kind }) => kind === 'roster' && requests.every((one) => one.id === id || one.name !== name),
-  );
-
 /** Lists the browsers that wait for the instructor's admission to a course, class or exam session. */
 export function AdmissionRequests({ classId }: { readonly classId: string }) {
   const { t } = useTranslation('class');
   const { data, refresh } = useInstructorQuery(admissionRoutes.listRequests({ id: classId }), POLL_MS);
   const [send, failure] = useChanges(refresh);
   const requests = data?.requests ?? [];
-  const uncontested = selectUncontested(requests);
+  const uncontested = requests.filter(({ kind, isContested }) => kind === 'roster' && !isContested);
   const answer = async (answered: readonly SeatRequest[], isAdmitted: boolean) => {
     const ids = answered.map(({ id }) => id);
     await send(admissionRoutes.answerRequests({ id: classId, body: { ids, isAdmitted } }));
@@ -42,7 +36,10 @@ export function AdmissionRequests({ classId }: { readonly classId: string }) {
           </div>
           {requests.map((request) => (
             <div key={request.id} className="class-request">
-              <span>{t(`admission.request.${request.kind}`, request)}</span>
+              <span>
+                {t(`admission.request.${request.kind}`, request)}
+                {request.isContested && <strong> {t('admission.contested')}</strong>}
+              </span>
               {([true, false] as const).map((isAdmitted) => (
                 <ActionButton
                   key={String(isAdmitted)}

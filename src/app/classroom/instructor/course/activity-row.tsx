@@ -45,6 +45,7 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
   const isLms = gradebook.course.settings.course?.isLms === true;
   const done = gradebook.rows.filter(({ grades }) => grades[index]?.percent != null).length;
   const asking = gradebook.rows.filter(({ cells }) => cells[index]?.isHandRaised).map((row) => row.name);
+  const late = gradebook.rows.filter(({ cells }) => cells[index]?.lateWork).map((row) => row.name);
   const isReportDue = gradebook.rows.some(({ cells }) => cells[index]?.reportDueAt !== undefined);
   const facts = [
     isLms
@@ -56,7 +57,10 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
       ? [t('facts.graded', { done, all: gradebook.rows.length })]
       : []),
   ];
-  const warning = describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
+  const warning =
+    late.length > 0
+      ? t('facts.lateWork', { names: late.join(', ') })
+      : describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
   return (
     <ActivityItem
       name={name}
@@ -69,7 +73,7 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
         <ArrangeControls {...props} />
       ) : (
         <>
-          {(isLms || props.isReached || asking.length > 0) && (
+          {(isLms || props.isReached || asking.length + late.length > 0) && (
             <LinkButton
               size="small"
               aria-label={`${t('activities.dashboard')}: ${name}`}

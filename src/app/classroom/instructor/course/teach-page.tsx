@@ -92,7 +92,7 @@ function ActivityList({ gradebook, send }: CoursePageProps) {
     isLms ||
     view !== 'agenda' ||
     listed.includes(activity) ||
-    rows.some(({ cells }) => cells[index]?.isHandRaised);
+    rows.some(({ cells }) => cells[index]?.isHandRaised || cells[index]?.lateWork);
   const open = named.filter((one) => ['open', 'current'].includes(getActivityStage(one, Date.now()))).length;
   return (
     <section className="course-page" aria-labelledby="activities">
