@@ -139,7 +139,7 @@ it('a replaced code signs a trainee out without losing an unsynced answer, and s
   await anna.keyboard.press('Enter');
 
   await press(anna, 'Sign out');
-  await anna.getByText('Some of your work in Quiz might not have reached the server').waitFor();
+  await anna.getByText('Some of your work in Quiz: Quiz might not have reached the server').waitFor();
   await pressInDialog(anna, 'Cancel');
   await press(anna, /^Continue/);
   await anna

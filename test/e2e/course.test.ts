@@ -208,6 +208,8 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   await button(trainee, `Join as ${NAME}`).waitFor();
   await expectClean(trainee, 'similar name', 'main');
   await press(trainee, `Join as ${NAME}`);
+  await press(trainee, 'Ask the instructor to admit me');
+  await press(instructor, /^Admit/);
   const code = (await trainee.locator('.course-code code').textContent()) ?? '';
 
   await press(instructor, /^Start next: Lab 1/);

@@ -102,6 +102,8 @@ it('announces, extends, closes and reopens an exam session', async () => {
   await press(desk, 'Close session');
   await anna.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
   const bert = await joinAs('Bert', pin);
+  await press(bert, 'Ask the instructor to admit me');
+  await press(desk, /^Admit Bert/);
   await bert.getByText('This exam has closed.').waitFor();
   await press(desk, 'Reopen session');
   expect(await findScreenProblems(desk, 'exam reopen')).toEqual([]);
@@ -118,6 +120,7 @@ it('shows papers, analyzes questions and prints one certificate per page', async
   const names = ['Anna Müller-Lüdenscheidt', 'Bert', 'Cleo', 'Dora'];
   for (const [index, name] of names.entries()) {
     const candidate = await Candidate.start(server.url, pin, name);
+    await api.unlock(id);
     await candidate.answerAll(1000, items);
     if (index > 0) await candidate.act(1000, { act: 'goTo', task: 0 }, { act: 'answer', answer: [] });
     if (index < 2) await candidate.submitLabs((level, seed) => solvedLab(getBuiltInLevel(level), seed));

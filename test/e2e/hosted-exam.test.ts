@@ -132,7 +132,10 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   const { id, pin } = await createExamSession(api, now);
   await desk.goto(`${server.url}/#/trainer/${id}/exam`);
   const [anna, bert] = await Promise.all([newPage(browser), newPage(browser)]);
-  const [practice] = await Promise.all([startBesidePractice(bert, pin), joinAndStartExam(anna, pin, 'Anna')]);
+  const practice = await startBesidePractice(bert, pin);
+  await button(desk, 'Unlock admission').press('Enter');
+  await button(desk, /^Lock admission/).waitFor();
+  await joinAndStartExam(anna, pin, 'Anna');
   await button(desk, 'Extend time: Bert').press('Enter');
   await desk.keyboard.press('Enter');
   await desk.getByRole('cell', { name: '+15' }).waitFor();

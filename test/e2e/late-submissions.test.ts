@@ -26,8 +26,8 @@ it('the instructor decides on late submissions in the gradebook and when closing
     candidates.push(
       new Candidate(server.url, name).setToken((await trainee.enter(course.activities[0])).token),
     );
-    await candidates.at(-1)?.begin();
   }
+  for (const candidate of candidates) await candidate.begin();
   await course.setState(0, 'closed');
   // The server runs in its own process, so its clock cannot be advanced.
   const [page] = await Promise.all([signInAsInstructor(browser, server), sleep(GRACE_MS + 500)]);

@@ -40,6 +40,7 @@ async function createFinishedCourse(
       await candidate.act(1000, { act: 'finish' });
       await candidate.result();
     }
+    await trainer.unlock(course.record.id);
     for (const lab of labs) {
       const { token } = await trainee.enter(lab);
       if (played !== undefined) continue;

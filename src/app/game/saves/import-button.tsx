@@ -7,11 +7,13 @@ import { FileButton } from '../../shell/controls/file-button.tsx';
 import type { ImportResult } from './import-file.ts';
 import { getRunRoute } from './run-route.ts';
 
+type Message = Extract<ImportResult, { text: string }> | { readonly kind: 'working'; readonly text: string };
+
 /** Imports a progress file, a save or exam evidence. The import code loads only after a file is selected. */
 export function ImportButton({ className }: { readonly className?: string }) {
   const { t } = useTranslation('app');
   const services = useServices();
-  const [message, setMessage] = useState<Extract<ImportResult, { text: string }> | null>(null);
+  const [message, setMessage] = useState<Message | null>(null);
   const show = (result: ImportResult) => {
     if (result.kind === 'run') navigate(getRunRoute(result.levelId, result.hasEnded));
     else if (result.kind === 'evidence')
@@ -19,7 +21,7 @@ export function ImportButton({ className }: { readonly className?: string }) {
     else setMessage(result);
   };
   const handleFile = async (file: File) => {
-    setMessage({ kind: 'progress', text: t('import.working') });
+    setMessage({ kind: 'working', text: t('import.working') });
     const { readImportFileText } = await import('./read-import.ts');
     const text = await readImportFileText(file);
     if (!text.ok) return show({ kind: 'refused', text: text.error });
@@ -40,7 +42,7 @@ export function ImportButton({ className }: { readonly className?: string }) {
       {message !== null && (
         <div
           className="app-notice app-import-result"
-          data-kind={isError ? 'error' : 'done'}
+          data-kind={isError ? 'error' : message.kind === 'working' ? undefined : 'done'}
           role={isError ? 'alert' : 'status'}
         >
           <p>{message.text}</p>
