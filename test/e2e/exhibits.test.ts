@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { ExhibitDefinition } from '#exam';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { closePages, newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
@@ -160,7 +160,8 @@ it('renders the text exhibits of a course quiz', async () => {
 it('shows a built-in text exhibit in practice', async () => {
   const { id, text } = items.find(isText) ?? expect.fail();
   const page = await newPage(browser);
-  await page.goto(`${server.url}/#/practice/question/${id}`);
+  // The class server withholds the practice questions while the earlier tests' quiz is running.
+  await page.goto(`${inject('baseUrl')}#/practice/question/${id}`);
   const exhibit = page.getByRole('figure', { name: text['en']?.exhibit ?? '' });
   expect((await exhibit.locator('pre').textContent())?.trim()).not.toBe('');
   expect(await findScreenProblems(page, 'a text exhibit')).toEqual([]);

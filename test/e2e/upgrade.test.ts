@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type ClassRecord, omitActivities } from '#classroom';
 import { simVersion } from '#domain';
 import { type ExamEvidence, formatCertificateNumber, isCorrectAnswer } from '#exam';
 import type { ProgressFile } from '../../src/app/platform/progress/progress-file.ts';
@@ -43,6 +44,10 @@ describe.each(tested)('the browser profile of release $commit in the simulated r
       program: next.program,
     } as const;
     server = await UpgradedServer.start(options);
+    // The recorded quizzes and exams are still running, so the server would withhold the self-study exams' keys.
+    const { classes } = await server.instructor.request<{ classes: ClassRecord[] }>('GET', 'trainer/classes');
+    for (const { id } of omitActivities(classes))
+      if (id !== center.class.id) await server.instructor.request('DELETE', `trainer/classes/${id}`);
     page = await openGamePage(await workerBrowser(), `${server.url}/`);
     // The instructor signs in again below.
     const { trainer: _, ...profile } = read<Record<string, unknown>>('browser');
