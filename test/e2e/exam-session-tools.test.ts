@@ -111,7 +111,9 @@ it('announces, extends, closes and reopens an exam session', async () => {
   await bert.getByRole('button', { name: 'Start exam' }).click();
   await bert.getByText(/^Task 1 of \d+$/).waitFor();
   expect((await api.getExamSession(id)).candidates.map(({ now }) => now.isOver)).toEqual([true, false]);
-  expect([anna, bert, desk].flatMap(pageProblems)).toEqual([]);
+  expect([anna, desk].flatMap(pageProblems)).toEqual([]);
+  // The locked session rejected Bert's first join.
+  expect(pageProblems(bert)).toEqual([expect.stringContaining('403')]);
   await Promise.all([anna, bert].map((page) => page.context().close()));
 });
 

@@ -1,5 +1,5 @@
 import { seatRoutes } from '#api';
-import { pickScripts, type Workspace } from '#session';
+import { mergeFiles, pickScripts, type Workspace } from '#session';
 import { apiRequest } from '../../platform/api/api-request.ts';
 
 /** Collects the keystrokes of a draft, and is also the interval between retries. */
@@ -13,6 +13,8 @@ export class ServerScripts {
   private readonly onStored: (workspace: Workspace) => void;
   private latest: Workspace | undefined;
   private isUploading = false;
+  /** The server's files that the run has not received, or null while a failed download leaves them unknown. */
+  private unseen: Workspace['files'] | null = [];
 
   constructor(token: string, level: string, onStored: (workspace: Workspace) => void = () => {}) {
     this.token = token;
@@ -24,6 +26,7 @@ export class ServerScripts {
   async fetch(): Promise<Workspace | null> {
     const call = seatRoutes.getScripts({ level: this.level });
     const response = await apiRequest(call, { token: this.token, timeoutMs: FETCH_TIMEOUT_MS });
+    this.unseen = !response.ok && response.error.code === 'noServer' ? null : [];
     return response.ok ? response.value : null;
   }
 
@@ -38,8 +41,14 @@ export class ServerScripts {
     this.isUploading = true;
     for (let sent: Workspace | undefined; this.latest !== undefined && sent !== this.latest; ) {
       await new Promise((resolve) => setTimeout(resolve, UPLOAD_DELAY_MS));
+      if (this.unseen === null) {
+        const stored = await this.fetch();
+        if (stored !== null) this.unseen = stored.files;
+      }
+      if (this.unseen === null) continue;
       const workspace: Workspace = this.latest;
-      const call = seatRoutes.saveScripts({ level: this.level, body: pickScripts(workspace) });
+      const body = pickScripts({ ...workspace, files: mergeFiles(this.unseen, workspace.files) });
+      const call = seatRoutes.saveScripts({ level: this.level, body });
       const response = await apiRequest(call, { token: this.token });
       if (response.ok || response.error.code !== 'noServer') sent = workspace;
       if (response.ok && workspace === this.latest) this.onStored(workspace);
