@@ -1,4 +1,5 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -52,8 +53,9 @@ export class InstalledPackage {
   }
 
   /** Stops the started processes and deletes the folder. */
-  remove(): void {
-    for (const program of this.#started) program.kill();
+  async remove(): Promise<void> {
+    // A class server writes a snapshot while it shuts down.
+    await Promise.all(this.#started.map((program) => program.kill() && once(program, 'exit')));
     rmSync(this.folder, { recursive: true, force: true });
   }
 
