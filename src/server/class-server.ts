@@ -30,6 +30,7 @@ import { HostedExamService } from './exam/hosted-exam-service.ts';
 import { loadSigningKey } from './exam/signing.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { addHealthRoute } from './health.ts';
+import { eraseTrainee } from './history/erase.ts';
 import { addHistoryRoutes } from './history/history-routes.ts';
 import { createHttpApp, type HttpOptions } from './http-app.ts';
 import { addClassRoutes, addSeatManagementRoutes } from './instructor-routes.ts';
@@ -159,7 +160,9 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
   const signingKey = await loadSigningKey(store);
   return {
     store,
-    snapshots: new SnapshotService(store.database, log, options.snapshots),
+    snapshots: new SnapshotService(store.database, log, options.snapshots, (request) =>
+      eraseTrainee(store, log, request),
+    ),
     attempts,
     analyzer: new AttemptAnalyzer(store, verifier.createBackgroundProcess(), log),
     exams,

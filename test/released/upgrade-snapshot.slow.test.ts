@@ -1,11 +1,18 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { ClassRecord, StoredTrainee } from '#classroom';
 import { MIGRATIONS, readSchemaVersion } from '../../src/server/store/migrate.ts';
 import { isDataTable } from '../../src/server/store/tables.ts';
 import { StorageFixture } from '../support/class/storage-fixture.ts';
-import { earlierVersions, latestVersion, listVersionsWith, readFixture } from './fixtures.ts';
+import type { ServerFixture } from './fixture-types.ts';
+import {
+  earlierVersions,
+  latestVersion,
+  listVersionsWith,
+  readFixture,
+  readJsonFixture,
+} from './fixtures.ts';
 
 it.each(listVersionsWith('classes.db', [...earlierVersions, latestVersion]))(
   'the unmigrated data of rules version %s is in a snapshot until a trainee is erased',
@@ -28,7 +35,11 @@ it.each(listVersionsWith('classes.db', [...earlierVersions, latestVersion]))(
         .map((line) => JSON.parse(line)),
     );
     const isCurrent = schema === Object.keys(MIGRATIONS).at(-1);
-    expect(snapshots).toEqual(isCurrent ? [] : [[expect.objectContaining({ schema }), ...rows]]);
+    const hashed = { table: 'facts', row: { name: 'passwordHash', value: expect.any(String) } };
+    const copied = rows.map((one) =>
+      one.table === 'facts' && one.row['name'] === 'password' ? hashed : one,
+    );
+    expect(snapshots).toEqual(isCurrent ? [] : [[expect.objectContaining({ schema }), ...copied]]);
     expect(await health()).toBe('200 {"status":"ok"}');
     const pins = await listPins();
 
@@ -46,3 +57,18 @@ it.each(listVersionsWith('classes.db', [...earlierVersions, latestVersion]))(
     expect([found, storage.listSnapshots().length, await listPins()]).toEqual([[], 1, pins]);
   },
 );
+
+it('the snapshot of an unversioned database has no clear-text password, and restores the sign-in', async () => {
+  const storage = new StorageFixture();
+  writeFileSync(storage.file, readFixture('10/classes.db'));
+  storage.password = readJsonFixture<ServerFixture>('10/center.json').password;
+  expect(storage.findFilesWith(storage.password)).toEqual(['classes.db']);
+  const upgraded = await storage.serve();
+  const pins = await upgraded.listPins();
+  await upgraded.stop();
+  expect(storage.findFilesWith(storage.password)).toEqual([]);
+
+  for (const file of [storage.file, ...storage.listSnapshots(/daily/)]) rmSync(file);
+  expect(await storage.run('restore')).toMatch(/^0 .*was restored/);
+  expect(await (await storage.serve()).listPins()).toEqual(pins);
+});

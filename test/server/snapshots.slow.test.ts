@@ -223,6 +223,30 @@ describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (k
     expect([storage.findFilesWith(NAME), storage.listSnapshots().length]).toEqual([[], 1]);
   });
 
+  it('completes an erasure that was killed, although an earlier snapshot has been restored', async () => {
+    const storage = await newStorage();
+    const first = await storage.serve();
+    const { course, id } = await enroll(first.instructor, first.server.url);
+    await CourseTrainee.join(first.server.url, course.record.pin, 'Ada Stays');
+    await first.stop();
+    const second = await storage.serve();
+    const path = `trainer/classes/${course.record.id}/trainees`;
+    const headers = { authorization: `Bearer ${await second.instructor.signIn(storage.password)}` };
+    const erasing = outcomeOf(
+      fetch(`${second.server.url}/class/${path}/${id}`, { method: 'DELETE', headers }),
+    );
+    await waitUntil(() => second.server.log.includes('A trainee was erased'));
+    await second.server.kill();
+    expect(await erasing).not.toBe('ok');
+    await changeSettings(storage, course.record.id, '"title"', 'xtitle"');
+    await (await storage.serve()).stop();
+    expect(await storage.run('restore')).toMatch(/^0 .*was restored/);
+
+    const { instructor } = await storage.serve();
+    expect(await instructor.request('GET', path)).toMatchObject({ trainees: [{ name: 'Ada Stays' }] });
+    expect([storage.findFilesWith(NAME), storage.listSnapshots(/erasure$/)]).toEqual([[], []]);
+  });
+
   it('takes a snapshot before a migration, and restores it although its schema is older', async () => {
     const storage = await newStorage();
     const earlier = Object.entries(MIGRATIONS).slice(0, -1);
@@ -258,7 +282,7 @@ describe.each(hasPostgres() ? ['SQLite', 'PostgreSQL'] : ['SQLite'])('on %s', (k
     const newest = storage.listSnapshots().at(-1) ?? '';
     writeFileSync(newest, readFileSync(newest).subarray(0, -20));
     await changeSettings(storage, id, '"title"', 'xtitle"');
-    expect(await storage.run('restore')).toMatch(/^0 (?=.*Warning: .* is damaged)(?=.*was restored.*: 2\.)/s);
+    expect(await storage.run('restore')).toMatch(/^0 (?=.*Warning: .* is damaged)(?=.*was restored.*: 1\.)/s);
   });
 });
 
@@ -280,4 +304,18 @@ it.runIf(hasPostgres())('an erasure reaches the snapshots of every server of a d
   expect(stopped.findFilesWith(NAME)).toEqual([]);
   await expect.poll(() => running.findFilesWith(NAME), { timeout: 30_000 }).toEqual([]);
   for (const one of [own, running, stopped]) expect(one.listSnapshots()).not.toEqual([]);
+});
+
+it.runIf(hasPostgres())('a server that has missed an erasure does not restore its snapshots', async () => {
+  const address = await createPostgresDatabase();
+  const [own, stopped] = [new StorageFixture(address), new StorageFixture(address)];
+  const { server, instructor, stop } = await own.serve();
+  const { course, erase } = await enroll(instructor, server.url);
+  stopped.password = own.password;
+  await (await stopped.serve()).stop();
+  expect(await erase(instructor)).toBe('ok');
+  await stop();
+  await changeSettings(own, course.record.id, '"title"', 'xtitle"');
+  expect(await stopped.run('restore')).toMatch(/^1 .*erased through another server/);
+  expect(await own.run('restore')).toMatch(/^0 .*was restored/);
 });

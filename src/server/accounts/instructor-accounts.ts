@@ -1,7 +1,7 @@
 import type { InstructorRecord } from '#api';
 import { ADMINISTRATOR_NAME } from '#classroom';
 import { hashToken, newId, newPassword } from '../secrets.ts';
-import type { Database, Queries } from '../store/database.ts';
+import type { Database, Queries, SqlRow } from '../store/database.ts';
 import { hashPassword, matchesPasswordHash } from './password-hash.ts';
 
 export const SESSION_LIFETIME_MS = 12 * 3_600_000;
@@ -11,6 +11,12 @@ export const ADMINISTRATOR = '';
 /** The settings that hold the administrator's password: as a hash, and in clear text in release 8a3d0fce. */
 const PASSWORD_HASH = 'passwordHash';
 const CLEAR_TEXT_PASSWORD = 'password';
+
+/** Returns a row of `facts` as a copy of the database may hold it: with a hash instead of a clear-text password. */
+export const concealPassword = async (fact: SqlRow): Promise<SqlRow> =>
+  fact['name'] === CLEAR_TEXT_PASSWORD
+    ? { name: PASSWORD_HASH, value: await hashPassword(String(fact['value']), true) }
+    : fact;
 
 const endSessionsOf = (db: Queries, id: string) =>
   db.deleteFrom('instructor_sessions').where('instructor', '=', id).execute();

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { withProductVersion } from '#version';
+import { concealPassword } from '../accounts/instructor-accounts.ts';
 import type { Database } from '../store/database.ts';
 import { BASELINE_MIGRATION_NAME, readSchemaVersion } from '../store/migrate.ts';
 import { isDataTable, type Tables } from '../store/tables.ts';
@@ -32,7 +33,8 @@ export async function* readBackupRecords(
   const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION_NAME;
   const tables = (await existingDataTables(database)).map((table) => ({ table }));
   yield withProductVersion({ format: 'cluster-room-backup', version: 1, schema } as const);
-  for await (const [table, row] of database.snapshot(tables)) yield { table, row };
+  for await (const [table, row] of database.snapshot(tables))
+    yield { table, row: table === 'facts' ? await concealPassword(row) : row };
   for (const name of existsSync(folder) ? readdirSync(folder) : [])
     if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name, isExcluded);
 }

@@ -10,7 +10,7 @@ import { DatabaseDamagedError, StorageError } from '../store/storage-error.ts';
 import { createBackup, existingDataTables } from './create-backup.ts';
 import { restoreBackup, validateBackup } from './restore-backup.ts';
 import type { SnapshotFolder } from './snapshot-folder.ts';
-import type { SnapshotTarget } from './take-snapshot.ts';
+import { findPendingErasure, type SnapshotTarget } from './take-snapshot.ts';
 
 /*
  * After every step of a restore, the database is either unchanged, missing, empty or complete. A server reports the
@@ -67,6 +67,14 @@ export async function replaceDatabase(
   if (database.schema !== null && (await countOtherServers(database)) > 0)
     throw new StorageError('A class server is using this database. Stop all servers, and then try again.');
   const wasEmpty = await isEmpty(database);
+  if (
+    isSnapshot &&
+    folder.listRequests().length === 0 &&
+    (await findPendingErasure(database, folder)) !== null
+  )
+    throw new StorageError(
+      'These snapshots still contain a trainee who was erased through another server, so nothing was restored. Run the command on that server.',
+    );
   let aside: string | null = null;
   if (!wasEmpty && (await hasDamagedRows(database).catch(explainUnreadable(file)))) {
     aside = folder.getNextPath('replaced');

@@ -1,7 +1,18 @@
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { newId } from '../secrets.ts';
 import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
+import type { ErasureRequest } from '../store/erasures.ts';
 import { StorageError } from '../store/storage-error.ts';
 
 const SNAPSHOTS = 'snapshots';
@@ -9,6 +20,7 @@ const SNAPSHOTS = 'snapshots';
 const ERASURES = 'erasures.txt';
 const ENTRY_PATTERN = /^(\d+)-((daily|upgrade|damaged|replaced)[\w-]*)(?:\.backup)?$/;
 const PARTIAL_SUFFIX = '.partial';
+const REQUEST_SUFFIX = '.erasure';
 
 /**
  * `damaged` is a snapshot of a database that has unreadable rows. `replaced` is the data that a restore has set
@@ -107,6 +119,23 @@ export class SnapshotFolder {
   /** Deletes every entry but one. */
   async keepOnly(kept: string): Promise<void> {
     for (const { path } of this.list()) if (path !== kept) await remove(path);
+  }
+
+  /** Stores a request outside the database, where a restore cannot undo it. Returns its path. */
+  addRequest(request: ErasureRequest): string {
+    this.create();
+    const path = join(this.path, newId() + REQUEST_SUFFIX);
+    writeFileSync(`${path}.new`, JSON.stringify(request), { mode: OWNER_ONLY_MODES.file, flush: true });
+    renameSync(`${path}.new`, path);
+    return path;
+  }
+
+  /** Lists the erasures that were requested but may not have reached the snapshots. */
+  listRequests(): readonly { readonly path: string; readonly request: ErasureRequest }[] {
+    return readNames(this.path)
+      .filter((name) => name.endsWith(REQUEST_SUFFIX))
+      .map((name) => join(this.path, name))
+      .map((path) => ({ path, request: JSON.parse(readFileSync(path, 'utf8')) }));
   }
 
   hasErasure(id: string): boolean {

@@ -1,6 +1,8 @@
+import { rmSync } from 'node:fs';
 import type { FastifyBaseLogger } from 'fastify';
 import { emptyDatabaseError, findRowDamage, isEmpty, listDamagedClasses } from '../store/damage.ts';
 import type { Database } from '../store/database.ts';
+import type { ErasureRequest } from '../store/erasures.ts';
 import { DatabaseDamagedError, ErasurePendingError } from '../store/storage-error.ts';
 import { findPendingErasure, type SnapshotTarget, takeSnapshot } from './take-snapshot.ts';
 
@@ -17,6 +19,9 @@ export interface SnapshotOptions extends SnapshotTarget {
   readonly describeDamage: (damage: DatabaseDamagedError) => string;
 }
 
+/** Deletes a trainee's rows. Returns false if the database does not have the trainee. */
+export type RowEraser = (request: ErasureRequest) => Promise<boolean>;
+
 /** Returns today's date in the server's time zone, such as 2027-01-05. */
 function formatToday(): string {
   const now = Date.now();
@@ -29,23 +34,41 @@ export class SnapshotService {
   private readonly log: FastifyBaseLogger;
   /** Absent if the server has no data folder. */
   private readonly options: SnapshotOptions | undefined;
+  private readonly eraseRows: RowEraser;
+  /** The files of the requests that the database is done with. Each is deleted once no erasure is pending. */
+  private readonly handledRequests = new Set<string>();
   private readonly closing = new AbortController();
   private queue: Promise<unknown> = Promise.resolve();
   /** From `performance.now()`, which setting the clock does not change. */
   private renewedAt = Number.NEGATIVE_INFINITY;
   private damage: DatabaseDamagedError | null = null;
 
-  constructor(database: Database, log: FastifyBaseLogger, options: SnapshotOptions | undefined) {
+  constructor(
+    database: Database,
+    log: FastifyBaseLogger,
+    options: SnapshotOptions | undefined,
+    eraseRows: RowEraser,
+  ) {
     this.database = database;
     this.log = log;
     this.options = options;
+    this.eraseRows = eraseRows;
     database.subscribe((message) => {
       if (message === ERASED || message === 'reconnected') void this.renewIfDue();
     });
   }
 
-  /** Completes an interrupted erasure. Otherwise, the first snapshot is taken in the background. */
+  /** Completes an interrupted erasure, even if a restore has undone it. Otherwise, the first snapshot is taken in the background. */
   async start(): Promise<void> {
+    for (const { path, request } of this.options?.folder.listRequests() ?? []) {
+      try {
+        await this.eraseRows(request);
+        this.handledRequests.add(path);
+      } catch (error) {
+        if (!(error instanceof DatabaseDamagedError)) throw error;
+        this.report(error);
+      }
+    }
     const isErasing = (await this.findPending()) !== null;
     const renewing = this.renewIfDue();
     if (isErasing) await renewing;
@@ -54,23 +77,34 @@ export class SnapshotService {
   /** Renews today's snapshot if it is an hour old or holds erased data. Failures are logged. */
   renewIfDue(): Promise<void> {
     return this.enqueue(async () => {
+      const handled = [...this.handledRequests];
       if (performance.now() - this.renewedAt >= RENEWAL_MS || (await this.findPending()) !== null)
         await this.renew(this.closing.signal);
+      if (handled.length === 0 || this.damage !== null || (await this.findPending()) !== null) return;
+      for (const path of handled) {
+        rmSync(path, { force: true });
+        this.handledRequests.delete(path);
+      }
     });
   }
 
-  /** Runs an erasure, and then replaces all snapshots. Other servers replace theirs as soon as they can. */
-  async erase(deleteRows: () => Promise<void>): Promise<void> {
+  /**
+   * Erases a trainee, and then replaces all snapshots. Other servers replace theirs as soon as they can. Returns false
+   * if there is no such trainee.
+   */
+  async erase(request: ErasureRequest): Promise<boolean> {
     const damage = await this.findDamage();
     // The only way to repair the database would be deleted.
     if (damage !== null && this.getRemedy() !== null) throw damage;
-    await deleteRows();
+    const path = this.options?.folder.addRequest(request);
+    const isErased = await this.eraseRows(request).finally(() => path && this.handledRequests.add(path));
     await this.database.checkpoint();
     await this.database.publish(ERASED);
     // Another erasure can be committed while the snapshot is being taken.
-    for (let pending = await this.findPending(); pending !== null; ) {
+    for (let pending = await this.findPending(); ; ) {
       await this.renewIfDue();
       const remaining = await this.findPending();
+      if (remaining === null) return isErased;
       if (remaining === pending) throw new ErasurePendingError();
       pending = remaining;
     }

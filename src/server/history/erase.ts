@@ -1,13 +1,13 @@
 import { setTimeout } from 'node:timers/promises';
-import type { Authorship, HistoryEntry, InstructorCommand, StoredTrainee } from '#classroom';
+import type { FastifyBaseLogger } from 'fastify';
+import type { HistoryEntry, InstructorCommand, StoredTrainee } from '#classroom';
 import { deleteRequestsFor } from '../admission/seat-requests.ts';
 import { type AnyClass, listClassIds } from '../class-kinds.ts';
-import { HttpError } from '../requests.ts';
 import { lockClass } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { inBatches, type Queries } from '../store/database.ts';
 import { DetachedRows } from '../store/detached-rows.ts';
-import { markErasure } from '../store/erasures.ts';
+import { type ErasureRequest, markErasure } from '../store/erasures.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import {
   deleteSeats,
@@ -35,39 +35,41 @@ export async function listStoredTrainees(db: Queries, classId: string): Promise<
 
 /**
  * Permanently deletes everything that a course or a standalone class stores about one trainee, including their
- * removed work and their history entries. The history records only that someone was erased.
- *
- * @param onErased called as soon as the deletion is committed
+ * removed work and their history entries. The history records only that someone was erased. Returns false if there
+ * is no such trainee.
  */
 export async function eraseTrainee(
   store: ClassStore,
-  root: AnyClass,
-  trainee: string,
-  author: Authorship,
-  onErased: () => void,
-): Promise<void> {
+  log: FastifyBaseLogger,
+  { classId, trainee, author }: ErasureRequest,
+): Promise<boolean> {
+  const root = await store.classBy('id', classId);
+  if (root === null) return false;
   // The seats of an activity change their keys while it is being removed or restored.
   for (const { kind, activity } of await readHistory(store.db, root.id))
     if (kind === 'activityRemoved') await DetachedRows.waitUntilGone(store.database, activity.id);
-  const { ids, teams } = await store.db.transaction().execute(async (db) => {
+  const deleted = await store.db.transaction().execute(async (db) => {
     await lockClass(db, root.id);
     const found = (await listStoredTrainees(db, root.id)).find(({ id }) => id === trainee);
-    if (found === undefined) throw new HttpError(404, 'noSeat');
+    if (found === undefined) return null;
     await deleteRequestsFor(db, root.id, found.name);
     // The new entry comes first, so that the numbers of the deleted entries are never used again.
     await appendHistory(db, root.id, { kind: 'traineeErased', ...author });
     await markErasure(db);
     return deleteTrainee(db, root, trainee);
   });
-  onErased();
+  if (deleted === null) return false;
+  log.warn({ class: root.id, by: author.by }, 'A trainee was erased');
+  const { ids, teams } = deleted;
   await disconnect(store, ids);
   for (const team of teams) await announceTeamChange(store, team);
   await setTimeout(LATE_UPLOAD_MS);
-  if (ids.length === 0) return;
+  if (ids.length === 0) return true;
   await store.db.transaction().execute(async (db) => {
     await deleteSeats(db, ids);
     await markErasure(db);
   });
+  return true;
 }
 
 /** Returns the IDs of the seats that were in use, and of the teams that have changed. */

@@ -7,7 +7,7 @@ import { HttpError } from '../requests.ts';
 import type { ServerServices } from '../services.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getAuthorship } from './authorship.ts';
-import { eraseTrainee, listStoredTrainees } from './erase.ts';
+import { listStoredTrainees } from './erase.ts';
 import { findCourseOf, readHistory, readNamedHistory } from './history-store.ts';
 import { voidKeptGrade } from './kept-grades.ts';
 import { previewRemoval, removeSeat } from './remove.ts';
@@ -92,9 +92,8 @@ function addErasureRoutes(app: FastifyInstance, services: ServerServices): void 
 
   addRoute(app, historyRoutes.eraseTrainee, async ({ params, instructor }) => {
     const author = await getAuthorship(services, instructor);
-    const root = await getRoot(store, params.id);
-    const logErasure = () => app.log.warn({ class: root.id, by: author.by }, 'A trainee was erased');
-    await services.snapshots.erase(() => eraseTrainee(store, root, params.trainee, author, logErasure));
+    const request = { classId: (await getRoot(store, params.id)).id, trainee: params.trainee, author };
+    if (!(await services.snapshots.erase(request))) throw new HttpError(404, 'noSeat');
     return {};
   });
 }

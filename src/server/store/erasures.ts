@@ -1,7 +1,16 @@
+import type { Authorship } from '#classroom';
 import { newId } from '../secrets.ts';
 import type { Database, Queries } from './database.ts';
 
 const LAST_ERASURE = 'lastErasure';
+
+/** Identifies the trainee by ID only, so that storing the request does not store their name. */
+export interface ErasureRequest {
+  /** The course or standalone class. */
+  readonly classId: string;
+  readonly trainee: string;
+  readonly author: Authorship;
+}
 
 /**
  * Marks all existing snapshots, on every server, as holding erased data. Call it within the transaction that

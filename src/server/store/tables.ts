@@ -91,7 +91,8 @@ export interface Tables {
     begun: number | null;
     extra: number;
     heard: number | null;
-    late: Flag;
+    /** An index into `lateWorkStates`. */
+    late: number;
   };
   exam_acts: OfSeat & { seq: number; arrived: number; act: Json<TimedExamAction> };
   exam_runs: OfSeat & { room: string; late: Flag; arrived: number; run: Json<LabRun> };
