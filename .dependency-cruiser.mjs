@@ -13,7 +13,11 @@ export const FOLDERS = {
   domain: { imports: ['kernel'], types: [], npm: ['xstate', 'zod'] },
   files: { imports: ['kernel'], types: [], npm: [] },
   levels: { imports: ['domain', 'domain/selectors', 'kernel', 'i18n/languages'], types: [], npm: ['zod'] },
-  prompt: { imports: ['domain', 'domain/selectors', 'kernel'], types: ['i18n/resources'], npm: ['re2js'] },
+  prompt: {
+    imports: ['domain', 'domain/selectors', 'kernel'],
+    types: ['i18n/resources'],
+    npm: ['re2js', 'devalue'],
+  },
   scenarios: {
     imports: ['prompt', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],
     types: [],

@@ -17,6 +17,7 @@ export {
 export { listZoneRecords } from './network/names.ts';
 export { workstationName } from './network/reachability.ts';
 export { powerShell } from './powershell/powershell.ts';
+export { deserializeSession, serializeSession } from './powershell/stored-session.ts';
 export { listProgramDescriptions } from './program-descriptions.ts';
 export { progressDots } from './progress.ts';
 export type {

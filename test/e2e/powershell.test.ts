@@ -49,7 +49,7 @@ it('a Server Core node opens in PowerShell, which completes, waits for and pins 
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('runs an edited script, whose sleep starts the clock, until Ctrl+C stops its endless loop', async () => {
+it('runs an edited script, whose sleep starts the clock, until Ctrl+C or a reload stops it', async () => {
   const page = await sharedGamePage();
   await importRun(page, startVariant('70-patch-with-a-drain'));
   await new DesktopDriver(page).openScreen('NODE1');
@@ -68,6 +68,16 @@ it('runs an edited script, whose sleep starts the clock, until Ctrl+C stops its 
   await input.press('Control+c');
   await output.getByText('^C').waitFor();
   expect(await input.isEditable()).toBe(true);
+
+  await input.fill('$node = Get-ClusterNode NODE2; Start-Sleep 9999');
+  await input.press('Enter');
+  await waitForPendingWrites(page);
+  await page.reload();
+  await new DesktopDriver(page).openScreen('NODE1');
+  await output.getByText('Reloading the page stopped the script').waitFor();
+  await input.fill('"State: " + $node.State');
+  await input.press('Enter');
+  await output.getByText('State: Up').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 

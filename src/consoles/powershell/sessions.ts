@@ -1,13 +1,19 @@
 import { findNodeByName, isWindowsRunning } from '#domain/selectors';
-import { powerShell } from '#prompt';
+import { deserializeSession, powerShell, serializeSession } from '#prompt';
 import type { Session } from '#session';
 import { type Files, keepFiles } from '../command-prompt/session-files.ts';
 import { createTerminal, print, type TerminalState } from '../command-prompt/terminal.ts';
 import { TerminalController } from '../command-prompt/terminal-controller.ts';
 
+interface StoredWindow extends Pick<TerminalState, 'entries' | 'nextId' | 'history'> {
+  /** From `serializeSession`. */
+  readonly state: string;
+  readonly wasRunning: boolean;
+}
+
 /** What a run's windows keep across a reload of their tab. */
 interface StoredRun {
-  readonly windows: Readonly<Record<string, Pick<TerminalState, 'entries' | 'nextId' | 'history'>>>;
+  readonly windows: Readonly<Record<string, StoredWindow>>;
   /** For an exercise, which has no save that could hold them. */
   readonly files: Files;
   readonly logLength: number;
@@ -22,7 +28,7 @@ const windowsBySession = new WeakMap<Session, Windows>();
 /** The run whose windows were opened last. Only that one is stored. */
 let latest: WeakRef<Session> | undefined;
 
-const toKey = ({ level, seed }: Session): string => `powershell:${level.id}:${seed}`;
+const toKey = ({ level, seed }: Session): string => `powershell-windows:${level.id}:${seed}`;
 
 function storeWindows(): void {
   const session = latest?.deref();
@@ -30,8 +36,11 @@ function storeWindows(): void {
   const { open, stored } = getWindows(session);
   const windows = { ...stored };
   for (const [node, controller] of open) {
-    const { entries, nextId, history } = controller.get().terminal;
-    if (history.length > 0) windows[node] = { entries, nextId, history };
+    const { terminal, waiting } = controller.get();
+    const { entries, nextId, history, place } = terminal;
+    if (history.length === 0) continue;
+    const state = serializeSession(waiting?.run.place ?? place, session.frame().world);
+    windows[node] = { entries, nextId, history, state, wasRunning: waiting !== null };
   }
   const run: StoredRun = { windows, files: session.workspace.get().files, logLength: session.log().length };
   try {
@@ -62,10 +71,13 @@ function getWindows(session: Session): Windows {
   return windows;
 }
 
-function restoreTerminal(node: string, stored: StoredRun['windows'][string] | undefined): TerminalState {
-  const terminal = createTerminal(node, powerShell);
-  const note = { kind: 'text', key: 'powershell:window.restored', params: {}, tone: 'warning' } as const;
-  return stored === undefined ? terminal : print({ ...terminal, ...stored }, [note]);
+function restoreTerminal(session: Session, node: string, stored: StoredWindow | undefined): TerminalState {
+  if (stored === undefined) return createTerminal(node, powerShell);
+  const { state, wasRunning, ...shown } = stored;
+  const place = deserializeSession(state, session.frame().world);
+  const terminal = { ...createTerminal(node, powerShell), ...shown, place };
+  const note = { kind: 'text', key: 'powershell:window.interrupted', params: {}, tone: 'warning' } as const;
+  return wasRunning ? print(terminal, [note]) : terminal;
 }
 
 /** Returns a server's PowerShell session. Its script keeps running while its screen is hidden, until Windows stops. */
@@ -73,7 +85,7 @@ export function getPowerShellSession(session: Session, node: string): TerminalCo
   const { open, stored } = getWindows(session);
   const existing = open.get(node);
   if (existing !== undefined) return existing;
-  const controller = new TerminalController(session, restoreTerminal(node, stored[node]));
+  const controller = new TerminalController(session, restoreTerminal(session, node, stored[node]));
   open.set(node, controller);
   session.subscribe(({ world }) => {
     const computer = findNodeByName(world, node);

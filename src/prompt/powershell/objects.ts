@@ -44,7 +44,14 @@ import {
   GroupType,
 } from './values/enumerations.ts';
 import { compare } from './values/operators.ts';
-import { createObject, type ObjectTraits, type PsEnum, type PsObject, type Value } from './values/values.ts';
+import {
+  createObject,
+  isKind,
+  type ObjectTraits,
+  type PsEnum,
+  type PsObject,
+  type Value,
+} from './values/values.ts';
 
 export type ClusterObjectType =
   | 'Cluster'
@@ -284,6 +291,12 @@ const definitions: Readonly<Record<ClusterObjectType, TypeDefinition>> = {
 /** Lists the objects of a type in alphabetical order. */
 export const listObjects = (world: World, type: ClusterObjectType): readonly PsObject[] =>
   definitions[type].list(world, type).toSorted((a, b) => compare(a, b));
+
+/** Returns the traits through which a variable follows a cluster object, if that still exists. */
+export const findLiveTraits = (world: World, type: string, name: string): ObjectTraits | undefined => {
+  const object = definitions[type as ClusterObjectType].refer(world, type as ClusterObjectType, name);
+  return isKind(object, 'object') ? object.traits : undefined;
+};
 
 export const listPropertyNames = (type: ClusterObjectType): readonly string[] =>
   definitions[type].propertyNames;

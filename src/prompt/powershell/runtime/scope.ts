@@ -70,6 +70,16 @@ export class Scope {
     ];
   }
 
+  /** Lists what this scope itself defines. */
+  listDefinitions() {
+    return { variables: [...this.variables], functions: [...this.functions] };
+  }
+
+  /** Unlike `set`, this does not convert the value, which would copy a typed array. */
+  restore(name: string, variable: Variable): void {
+    this.variables.set(name, variable);
+  }
+
   findFunction(name: string): Block | undefined {
     return this.functions.get(name.toLowerCase()) ?? this.parent?.findFunction(name);
   }
