@@ -41,6 +41,7 @@ it('the instructor decides on late submissions in the gradebook and when closing
   await page.getByRole('row', { name: /^Anna.*100%/ }).waitFor();
 
   await openCoursePage(page, 'Teach');
+  await page.getByText(/late submission.*Bert/i).waitFor();
   await tabAndPress(await findInMenu(page, 'Quiz', 'Close'));
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('rowheader', { name: /^Bert.*a late submission is waiting/ }).waitFor();

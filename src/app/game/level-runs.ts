@@ -56,13 +56,9 @@ export function archiveLevelRun(
   });
 }
 
-/** Archives the level's run, and stores `save` as its current run. */
-export function replaceLevelRun(
-  services: AppServices,
-  session: Session,
-  save: unknown = session.save(),
-): Promise<void> {
-  const levelId = session.level.id;
+/** Archives the level's run, and stores the session as its current run. */
+export function replaceLevelRun(services: AppServices, session: Session): Promise<void> {
+  const [levelId, save] = [session.level.id, session.save()];
   const { outcome } = session.frame().world.goal;
   const run = { version: 1, levelId, save, outcome, hints: {}, joined: [], updatedAt: Date.now() } as const;
   return archiveLevelRun(services, levelId, () => writeCurrentRun(services.storage, run));

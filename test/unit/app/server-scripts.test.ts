@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Workspace } from '#session';
-import { ServerScripts } from '../../../src/app/classroom/hosted-exam/server-scripts.ts';
+import { ServerScripts } from '../../../src/app/classroom/server-scripts.ts';
 
 const withScript = (name: string): Workspace => ({
   files: [{ folder: 'C:', name, lines: ['exit'], writtenAt: 0 }],

@@ -20,6 +20,7 @@ import type { AppServices } from '../../platform/services.ts';
 import type { CrossTabStore } from '../../platform/store/cross-tab-store.ts';
 import { createStore, type Store } from '../../platform/store/external-store.ts';
 import type { RunRecord } from '../../platform/store/runs.ts';
+import { ServerScripts } from '../server-scripts.ts';
 import { type ExamSyncTasks, examSyncMachine } from './exam-sync-machine.ts';
 import {
   type CandidatePaper,
@@ -31,7 +32,6 @@ import {
   openHostedExamRecord,
   readCachedExamPaper,
 } from './hosted-exam-record.ts';
-import { ServerScripts } from './server-scripts.ts';
 import { releaseExamLock, updateExamLock } from './update-exam-locks.ts';
 
 /** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */

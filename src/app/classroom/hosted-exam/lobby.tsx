@@ -47,7 +47,7 @@ export function Lobby({ client }: { readonly client: HostedExamClient }) {
         <p className="app-text">{text?.lead}</p>
         <SectionCard className="exam-rules" title={t(keyOf('start.rules'))}>
           <p>{size}</p>
-          <Rules client={client} />
+          {state !== 'closed' && <Rules client={client} />}
           <ApiErrorNotice problem={problem} />
           <div className="app-row">
             <ActionButton kind="primary" isDisabled={state !== 'open'} onPress={() => void begin()}>

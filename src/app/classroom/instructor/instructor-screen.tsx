@@ -26,7 +26,6 @@ export function InstructorScreen({
   );
   return (
     <AtOwnAddress>
-      {' '}
       <InstructorSession loading={<LoadingScreen />} signIn={signIn}>
         {(onToken) =>
           classId === null ? (

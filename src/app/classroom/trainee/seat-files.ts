@@ -9,7 +9,7 @@ import {
   type Workspace,
 } from '#session';
 import type { KeyValueStore } from '../../platform/store/key-value-store.ts';
-import { ServerScripts } from '../hosted-exam/server-scripts.ts';
+import { ServerScripts } from '../server-scripts.ts';
 
 /** A progress file omits the stored seat because of its token. With a key of their own, the files are exported. */
 const keyOf = ({ id }: Seat): string => `seat-files:${id}`;

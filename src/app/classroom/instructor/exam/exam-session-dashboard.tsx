@@ -56,7 +56,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
           title={facts.title}
           pin={course?.coursePin ?? overview.pin}
           subject={t(isQuiz(facts.exam) ? 'exam-session:quiz' : 'exam.kind')}
-          attendance={t('desk.candidates', {
+          attendance={t(course ? 'desk.seats' : 'desk.candidates', {
             count: candidates.filter(({ attempt = 1 }) => attempt === 1).length,
           })}
         />

@@ -35,7 +35,7 @@ function ReleaseButton({ overview, onRelease }: ReviewStatusProps) {
       <ActionButton size="small" onPress={() => setConfirming(true)}>
         {t('review.release')}
       </ActionButton>
-      <span className="class-quiet">{t('review.held')}</span>
+      <span className="class-quiet">{t(overview.course ? 'exam-session:course.held' : 'review.held')}</span>
       {isConfirming && (
         <ConfirmDialog
           title={t('review.confirmTitle')}

@@ -105,7 +105,9 @@ function WrongAnswerLists({ result, slide, showsNames }: CardProps & { readonly 
       names.length > 0 && (
         <details key={kind}>
           <summary>
-            <strong>{t(`review.${kind}`, { trainees: names.length, asked })}</strong>
+            <strong>
+              {t(`review.${kind}`, { share: t('review.trainees', { trainees: names.length, count: asked }) })}
+            </strong>
             {showsNames && `: ${names.join(', ')}`}
           </summary>
           {[...new Set(texts[kind])].map((text) => (

@@ -1,6 +1,6 @@
 import { seatRoutes } from '#api';
 import { mergeFiles, pickScripts, type Workspace } from '#session';
-import { apiRequest } from '../../platform/api/api-request.ts';
+import { apiRequest } from '../platform/api/api-request.ts';
 
 /** Collects the keystrokes of a draft, and is also the interval between retries. */
 const UPLOAD_DELAY_MS = 2000;
