@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { REACTION_MS } from '../../src/app/game/lesson.ts';
 import germanCoach from '../../src/i18n/locales/de/coach.json' with { type: 'json' };
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems, SCREENSHOT_FOLDER, SMALL_LAPTOP, VIEWPORTS } from '../support/browser.ts';
@@ -59,12 +60,9 @@ it.each([SMALL_LAPTOP, VIEWPORTS.small, VIEWPORTS.phone])(
       await photograph(page, String(index));
       // The second half of the double-click must not pass the next step.
       const time = await page.locator('.top-clock').textContent();
-      await expect
-        .poll(async () => {
-          await skipButton(page).dblclick();
-          return page.locator('.top-clock').textContent();
-        })
-        .not.toBe(time);
+      await page.waitForTimeout(REACTION_MS);
+      await skipButton(page).dblclick();
+      await expect.poll(() => page.locator('.top-clock').textContent()).not.toBe(time);
     }
     await page
       .getByRole('link', { name: 'View debrief' })

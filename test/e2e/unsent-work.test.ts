@@ -109,8 +109,9 @@ it.each([
     const [page = expect.fail()] = await startLab(activity, names);
     const edit = async () => {
       await new DesktopDriver(page).openScreen('NODE1');
-      await page.getByLabel(/^Command line on NODE1/).fill('notepad C:\\drain.ps1');
-      await page.keyboard.press('Enter');
+      const input = page.getByLabel(/^Command line on NODE1/);
+      await input.fill('notepad C:\\drain.ps1');
+      await input.press('Enter');
       return page.getByLabel(/^Notepad/);
     };
     const uploaded = page.waitForResponse(

@@ -8,7 +8,7 @@ export interface LessonPause {
 }
 
 /** A click within this time was meant for whatever the screen showed before. */
-const REACTION_MS = 900;
+export const REACTION_MS = 900;
 
 /** The trainee's place in the coach's explanation. It outlasts the coach, which a dialog box unmounts. */
 export interface Lesson {
