@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type Assessment, FORM_LENGTH, formNames, getCorrectAnswer, measureGain } from '#exam';
+import { initI18n } from '#i18n';
+import { formatPercentage } from '../../../src/app/classroom/trainee/activity-text.ts';
 import { coreSteps } from '../../../src/app/platform/progress/core-course.ts';
 import { parseAssessments, type SoloAssessments } from '../../../src/app/platform/progress/quiz.ts';
+import { formatGain, formatScore } from '../../../src/app/study/assessment/gain-table.tsx';
 import {
   applyTestAction,
   gradeTests,
@@ -57,4 +60,16 @@ describe('a solo learner', () => {
     expect(measureGain([results])).toEqual({ pretest: 25, posttest: 75, gain: 50 });
     expect(startNextTest(tests, items, 1)).toBe(tests);
   });
+});
+
+it.each([
+  [62.5, '62.5'],
+  [62.5 - 1e-14, '62.5'],
+  [31.25, '31.3'],
+  [31.25 - 1e-14, '31.3'],
+  [500 / 12, '41.7'],
+])('the Learning gain table rounds %d to %s, as the gradebook does', async (percent, text) => {
+  await initI18n('en');
+  expect([formatScore(percent), formatPercentage(percent)]).toEqual([`${text}%`, `${text}%`]);
+  expect([formatGain(percent), formatGain(-percent)]).toEqual([`+${text}`, `-${text}`]);
 });
