@@ -1,5 +1,6 @@
 import { onTestFinished, vi } from 'vitest';
 import type { AttemptResult, DeskProgress } from '#classroom';
+import { ClassStore, type Database } from '#server';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
 import { GradePassback } from '../../../src/server/lti/grade-passback.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -47,7 +48,8 @@ export async function outcomeQuery(response: Response): Promise<Readonly<Record<
  * Starts a class server with a fake clock, and a mock LMS, for one test. Lab results are set directly;
  * `lti.slow.test.ts` covers grading from real logs.
  */
-export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = true) {
+export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = true, database?: Database) {
+  const storage = database && { store: await ClassStore.open(database) };
   vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
   const polls = vi.spyOn(GradePassback.prototype as unknown as { poll(): Promise<void> }, 'poll');
   const attempts = new Map<string, readonly AttemptResult[]>();
@@ -60,7 +62,7 @@ export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = tr
   const log: string[] = [];
   const settings = { ...platform.settings(), ...(isRegistered ? {} : { platforms: [] }) };
   const lti = { settings, loadLevel: getBuiltInLevel, onWarning: log.push.bind(log) };
-  const [server] = await Promise.all([startTestServer({ lti }, port), platform.open()]);
+  const [server] = await Promise.all([startTestServer({ lti, ...storage }, port), platform.open()]);
   onTestFinished(async () => {
     await server.close();
     await platform.close();

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { Seat } from '#classroom';
+import type { Database } from '#server';
+import { listActivitySeats } from '../../../src/server/course/activity-seats.ts';
 import { Candidate } from '../../support/class/candidate.ts';
+import { describeEachDatabase } from '../../support/class/each-database.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { DEEP_LINKING, type LtiPlatform } from '../../support/class/lti-platform.ts';
 import { outcomeQuery, setUpLti } from '../../support/class/lti-server.ts';
@@ -69,21 +73,21 @@ describe('deep linking', () => {
   });
 });
 
+const custom = { exam: EXAM.id };
+
+async function setUpExam(database?: Database) {
+  const setup = await setUpLti('canvas', true, database);
+  const { server, launch } = setup;
+  const candidate = new Candidate(server.url, 'ada').setToken(
+    (await launch('ada', { custom }))['seat'] ?? '',
+  );
+  await candidate.begin();
+  const { instructor: id = '' } = await launch('t', { custom, roles: ['Instructor'] });
+  const score = async () => (await candidate.request<{ points: number }>('GET', 'exam/score')).points / 10;
+  return { ...setup, candidate, id, score };
+}
+
 describe('an exam link', () => {
-  const custom = { exam: EXAM.id };
-
-  async function setUpExam() {
-    const setup = await setUpLti('canvas');
-    const { server, launch } = setup;
-    const candidate = new Candidate(server.url, 'ada').setToken(
-      (await launch('ada', { custom }))['seat'] ?? '',
-    );
-    await candidate.begin();
-    const { instructor: id = '' } = await launch('t', { custom, roles: ['Instructor'] });
-    const score = async () => (await candidate.request<{ points: number }>('GET', 'exam/score')).points / 10;
-    return { ...setup, candidate, id, score };
-  }
-
   it('sends the result, and sends it again after a regrade without using another attempt', async () => {
     const { server, platform, gradebook, candidate, id, poll, score } = await setUpExam();
     gradebook.allowedAttempts = 1;
@@ -114,22 +118,6 @@ describe('an exam link', () => {
     expect(gradebook.cell('first', 'ada').grade).toBe(await score());
   });
 
-  it.each([
-    ['accepts', 'late'],
-    ['declines', 'late/decline'],
-  ])('sends no 0 for answers given offline until the instructor %s them', async (decision, path) => {
-    const { server, platform, candidate, id, poll, score } = await setUpExam();
-    await poll(6 * 3_600_000);
-    await candidate.answerAll(0, questionBank().items);
-    await poll();
-    expect(platform.scores).toEqual([]);
-    const [seat] = (await server.trainer.getExamSession(id)).candidates;
-    await server.trainer.request('POST', `trainer/candidates/${seat?.id}/${path}`, {});
-    await poll();
-    expect(platform.scores).toMatchObject([{ scoreGiven: await score(), activityProgress: 'Completed' }]);
-    expect((await score()) > 0).toBe(decision === 'accepts');
-  });
-
   it('cannot be joined with the PIN alone', async () => {
     const { server, store, id } = await setUpExam();
     const { pin = '' } = (await store.classBy('id', id)) ?? {};
@@ -143,5 +131,46 @@ describe('an exam link', () => {
     await server.trainer.request('POST', `trainer/exams/${id}/release`, {});
     expect(await launch('bob', { custom })).toEqual({ problem: 'examLocked' });
     expect(await launch('ada', { custom })).toHaveProperty('seat');
+  });
+});
+
+describeEachDatabase('an exam link', (open) => {
+  it.each([
+    ['accepts', 'late'],
+    ['declines', 'late/decline'],
+  ])('sends no 0 for answers given offline until the instructor %s them', async (decision, path) => {
+    const { server, platform, candidate, id, poll, score } = await setUpExam(await open());
+    await poll(6 * 3_600_000);
+    await candidate.answerAll(0, questionBank().items);
+    await poll();
+    expect(platform.scores).toEqual([]);
+    const [seat] = (await server.trainer.getExamSession(id)).candidates;
+    await server.trainer.request('POST', `trainer/candidates/${seat?.id}/${path}`, {});
+    await poll();
+    expect(platform.scores).toMatchObject([{ scoreGiven: await score(), activityProgress: 'Completed' }]);
+    expect((await score()) > 0).toBe(decision === 'accepts');
+  });
+});
+
+describeEachDatabase('an LMS course', (open) => {
+  it('ends every token of a learner who is signed out everywhere, and admits their next launch', async () => {
+    const { server, launch } = await setUpLti('moodle', true, await open());
+    const launchBoth = async (name: string) => [
+      (await launch(name, { course: 'a' }))['seat'],
+      (await launch(name, { course: 'a', link: 'exam', column: 'second', custom }))['seat'],
+    ];
+    const getSeat = (token = '') =>
+      new InstructorClient(server.url).setToken(token).request<{ seat: Seat }>('GET', 'seat');
+    const tryTokens = (tokens: readonly (string | undefined)[]) =>
+      Promise.all(tokens.map((token) => outcomeOf(getSeat(token))));
+    const [ada, bob] = [await launchBoth('ada'), await launchBoth('bob')];
+    const { seat } = await getSeat(ada[0]);
+    const [link] = await listActivitySeats(server.store.db, 'seat', seat.id);
+    await server.trainer.request('POST', `trainer/seats/${link?.trainee}/code`, {});
+
+    const again = await launchBoth('ada');
+    expect(await tryTokens(ada)).toEqual(['404 noSeat', '404 noSeat']);
+    expect(await tryTokens([...again, ...bob])).toEqual(['ok', 'ok', 'ok', 'ok']);
+    expect((await getSeat(again[0])).seat.id).toBe(seat.id);
   });
 });
