@@ -1,6 +1,9 @@
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { PlannedActivity } from '#classroom';
 import { ClassStore } from '#server';
+import { createSession, sessionToRecordedRun } from '#session';
+import { restoreLabRun } from '../../../src/app/classroom/hosted-exam/restore-lab-run.ts';
+import { ServerScripts } from '../../../src/app/classroom/hosted-exam/server-scripts.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
@@ -8,6 +11,7 @@ import { describeEachDatabase } from '../../support/class/each-database.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { TeamClient } from '../../support/class/team-client.ts';
 import { outcomeOf, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+import { typeScript } from '../../support/powershell-files.ts';
 
 const LAB = '00-first-five-minutes';
 const QUIZ = { quiz: 'Quiz', topics: ['70-223.cluster-service'], questions: 3, minutes: 10 };
@@ -188,6 +192,33 @@ function declareSessionTests(): void {
   });
 }
 
+function declareExamScriptTests(): void {
+  it("restores the scripts of an exam's lab for their author, and for no other candidate", async () => {
+    const { pin } = await server.trainer.createExamSession({ examId: 'availability' });
+    const enroll = async (name: string) =>
+      (await as().request<{ token: string }>('POST', 'join', { pin, name })).token;
+    const [anna, ben] = [await enroll('Anna'), await enroll('Ben')];
+    const begin = (token: string) => new Candidate(server.url, '').setToken(token).begin();
+    const [{ paper }] = [await begin(anna), await begin(ben)];
+    const level = paper?.levels[0] ?? expect.fail();
+    const session = createSession({ level, seed: 1 });
+    typeScript(session, 'C:\\a.ps1', 'Get-Service');
+    // The browser requests paths on its own origin.
+    const { fetch } = globalThis;
+    vi.stubGlobal('fetch', (path: string, init: RequestInit) => fetch(new URL(path, server.url), init));
+    onTestFinished(() => void vi.unstubAllGlobals());
+    await new Promise((stored) => new ServerScripts(anna, level.id, stored).save(session.workspace.get()));
+
+    const scripts = await new ServerScripts(anna, level.id).fetch();
+    const restored = await restoreLabRun(level, 1, sessionToRecordedRun(session), scripts);
+    expect(restored?.save).toMatchObject({
+      workspace: { files: [{ name: 'a.ps1', lines: ['Get-Service'] }] },
+    });
+    expect(await as(ben).request('GET', `seat/scripts/${level.id}`)).toBeNull();
+    expect(await outcomeOf(as(anna).request('POST', `seat/scripts/${LAB}`, scripts))).toBe('404 noSeat');
+  });
+}
+
 function declarePaperTests(): void {
   it('draws a shared paper and a shared lab from a secret, and not from the PIN', async () => {
     const exam = await server.trainer.createExamSession({ draw: 'same' });
@@ -252,5 +283,6 @@ describeEachDatabase('seats', (open) => {
   declareRosterTests();
   declareTokenTests();
   declareSessionTests();
+  declareExamScriptTests();
   declarePaperTests();
 });
