@@ -3,7 +3,7 @@ import type { PlannedActivity } from '#classroom';
 import { ClassStore } from '#server';
 import { createSession, sessionToRecordedRun } from '#session';
 import { restoreLabRun } from '../../../src/app/classroom/hosted-exam/restore-lab-run.ts';
-import { ServerScripts } from '../../../src/app/classroom/hosted-exam/server-scripts.ts';
+import { ServerScripts } from '../../../src/app/classroom/server-scripts.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
