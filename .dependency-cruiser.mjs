@@ -352,8 +352,7 @@ const generalRules = [
     error(
       `no-own-entry-point-in-${folder}`,
       'A folder cannot import its own index.ts, because that risks a circular dependency.',
-      // `#domain` still exports the selectors, as deprecated names.
-      { path: inside(folder), pathNot: [entryPoint(folder), '^src/domain/deprecated\\.ts$'] },
+      { path: inside(folder), pathNot: entryPoint(folder) },
       { path: [entryPoint(folder), ...(folder === 'domain' ? [entryPoint('domain/selectors')] : [])] },
     ),
   ),

@@ -1,11 +1,13 @@
 // Checks the module boundaries, and the source rules that neither the compiler nor the linter can express.
+
 import { invariant } from '#kernel';
 import manifest from '../package.json' with { type: 'json' };
 import { analyzeDependencies, listBoundaryViolations } from './checks/boundaries.ts';
 import { ENGINE_FOLDERS, findNondeterministicCode } from './checks/determinism.ts';
-import { findDeprecatedImports, findWildcardExports } from './checks/entry-points.ts';
+import { findWildcardExports } from './checks/entry-points.ts';
 import { findPhaserGlobal } from './checks/phaser-global.ts';
 import { findRawControls } from './checks/raw-controls.ts';
+import { findRulesVersionTests } from './checks/rules-version.ts';
 import { findSizeViolations } from './checks/size-limits.ts';
 import { formatFinding, readSources } from './checks/source-files.ts';
 
@@ -31,7 +33,7 @@ const errors = [
   ...findPhaserGlobal(product),
   ...findRawControls(product),
   ...findWildcardExports(product, manifest.imports),
-  ...findDeprecatedImports(product, manifest.imports),
+  ...findRulesVersionTests(product),
 ]
   .map(formatFinding)
   .concat(listBoundaryViolations(dependencies));

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { readonlyArray, readonlyObject, unchecked } from '#schema';
+import { readonlyObject } from '#schema';
 import { deskProgressSchema } from './desk-progress.ts';
 
 /** Describes why a run failed verification. */
@@ -9,23 +9,6 @@ export const verificationFailureSchema = readonlyObject({
   why: z.enum(['order', 'time', 'command', 'notGiven', 'hash', 'rules']),
 });
 export type VerificationFailure = z.infer<typeof verificationFailureSchema>;
-
-export const mistakeKinds = [
-  'unmetObjective',
-  'unfixedCause',
-  'wrongDiagnosis',
-  'ownOutage',
-  'unsafeAct',
-  'weakness',
-  'usersDown',
-  'dataLoss',
-] as const;
-
-/** A shortcoming of a graded attempt. `id` names an objective or a cause in the level, and is otherwise empty. */
-export interface AttemptMistake {
-  readonly kind: (typeof mistakeKinds)[number];
-  readonly id: string;
-}
 
 /** Why an attempt that ends at a certain time is not graded. */
 export const ungradedReasons = ['closed', 'overdue', 'attemptLimit'] as const;
@@ -63,7 +46,5 @@ export const attemptResultSchema = readonlyObject({
   hints: z.number(),
   /** When the server received the end of the attempt or its latest change, in wall-clock ms. */
   endedAt: z.exactOptional(z.number()),
-  /** Present if the attempt was played to the end or graded as it stood. */
-  mistakes: z.exactOptional(readonlyArray(unchecked<AttemptMistake>())),
 });
 export type AttemptResult = z.infer<typeof attemptResultSchema>;

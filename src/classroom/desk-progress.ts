@@ -4,7 +4,6 @@ import {
   countAllAffectedUsers,
   countScoredUsers,
   type GradedDiagnosis,
-  gradeDiagnosis,
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
@@ -116,6 +115,6 @@ function getLabProgress(session: Session): DeskProgress {
     ...(isWrappingUp(world) &&
       (getLevelActivity(session.level).hasDiagnosis ? { isWrappingUp: true } : { isHandingOver: true })),
     ...(weaknesses.length > 0 && { weaknesses }),
-    ...(incident !== undefined && outcome === 'won' ? { diagnosis: gradeDiagnosis(world) } : {}),
+    ...(incident !== undefined && outcome === 'won' ? { diagnosis: session.report().diagnosis ?? null } : {}),
   };
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { outline, readonlyArray, readonlyObject, titlesSchema, unchecked } from '#schema';
 import type { AdjustmentRecord } from './adjustment.ts';
-import { attemptResultSchema, mistakeKinds } from './attempt-result.ts';
+import { attemptResultSchema } from './attempt-result.ts';
 import { classRecordSchema, type GradingPolicy, type GradingRule, gradingRules } from './class-record.ts';
 import { type ActivitySettings, activityStates } from './course-plan.ts';
 import type { HistoryEntry } from './history.ts';
@@ -188,33 +188,6 @@ export const courseProgressSchema = readonlyObject({
   trainee: gradebookRowSchema,
 });
 export type CourseProgress = z.infer<typeof courseProgressSchema>;
-
-/** The mistakes and exam objectives that a course's results point to. */
-export const courseReviewSchema = readonlyObject({
-  /** `trainees` made the mistake, out of the `participants` who started that lab. */
-  mistakes: readonlyArray(
-    readonlyObject({
-      activity: z.string(),
-      kind: z.enum([...mistakeKinds, 'unfinished']),
-      titles: titlesSchema,
-      trainees: z.number(),
-      participants: z.number(),
-    }),
-  ),
-  /** The number of `trainees` who have each finding in a lab. It is incomplete while `pendingRuns` is above 0. */
-  findings: readonlyArray(readonlyObject({ activity: z.string(), id: z.string(), trainees: z.number() })),
-  pendingRuns: z.number(),
-  /** The percentage of correct answers to the quiz and exam questions on each objective. */
-  topics: readonlyArray(
-    readonlyObject({
-      id: z.string(),
-      titles: titlesSchema,
-      percent: z.number(),
-      answers: z.number(),
-    }),
-  ),
-});
-export type CourseReview = z.infer<typeof courseReviewSchema>;
 
 /** What an instructor can add to a course, other than the built-in levels. */
 export const courseCatalogSchema = readonlyObject({

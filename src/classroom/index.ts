@@ -16,7 +16,6 @@ export {
   legacyRunSchema,
 } from './archive.ts';
 export {
-  type AttemptMistake,
   type AttemptResult,
   type UngradedReason,
   ungradedReasons,
@@ -98,11 +97,9 @@ export {
   type CourseActivity,
   type CourseCatalog,
   type CourseProgress,
-  type CourseReview,
   courseActivitySchema,
   courseCatalogSchema,
   courseProgressSchema,
-  courseReviewSchema,
   type ExamSitting,
   type Grade,
   type Gradebook,
@@ -209,7 +206,7 @@ export {
 } from './poll.ts';
 export { getQuizReviewTime } from './quiz-review.ts';
 export { readPlan } from './read-plan.ts';
-export { hasReportGrace, REPORT_GRACE_MS, withTimelyReport } from './report-grace.ts';
+export { lacksOnlyReport, REPORT_GRACE_MS, withTimelyReport } from './report-grace.ts';
 export {
   ADMINISTRATOR_NAME,
   classLockRequestSchema,

@@ -4,12 +4,9 @@ import { isFinishedAttempt } from './grading.ts';
 /** How long after a lab's cutoff a run that was in its wrap-up can still be reported. */
 export const REPORT_GRACE_MS = 2 * 60_000;
 
-/** Runs that were cut off under earlier rules had no grace period, and keep their grades. */
-const FIRST_GRACE_VERSION = 14;
-
 /** Whether a run that was cut off lacked only its report. */
-export const hasReportGrace = ({ simVersion, row }: AttemptResult): boolean =>
-  simVersion >= FIRST_GRACE_VERSION && (row?.isWrappingUp === true || row?.isHandingOver === true);
+export const lacksOnlyReport = ({ row }: AttemptResult): boolean =>
+  row?.isWrappingUp === true || row?.isHandingOver === true;
 
 /**
  * Adds a report that arrived within the grace period to a run that was cut off. The medal is always the one that
@@ -22,7 +19,7 @@ export function withTimelyReport(
   later: AttemptResult | undefined,
   cutoff: number,
 ): AttemptResult {
-  if (!hasReportGrace(run) || later === undefined || !isFinishedAttempt(later)) return run;
+  if (!lacksOnlyReport(run) || later === undefined || !isFinishedAttempt(later)) return run;
   if ((later.endedAt ?? 0) > cutoff + REPORT_GRACE_MS) return run;
   const isSameResult = later.score?.medal === run.score?.medal && later.score?.points === run.score?.points;
   if (isSameResult) return { ...later, endedAt: cutoff };

@@ -196,7 +196,7 @@ export interface WindowsEventText {
 export interface WindowsEventSelector {
   readonly eventId: number;
   /** Supplies the text of an event that has only been renumbered. */
-  readonly formerId?: number;
+  readonly idIn2003?: number;
   readonly source?: string;
   readonly type?: string;
 }
@@ -264,7 +264,7 @@ export const formatWindowsEventMessage = (event: LoggedEvent, translate: Transla
 
 /** Localizes a Windows event using its params. Returns null if the event ID has no text. */
 export function describeWindowsEvent(event: LoggedEvent, translate: Translate): WindowsEventText | null {
-  const eventId = [event.eventId, event.formerId ?? 0].find((id) => Object.hasOwn(translatedEventIds, id));
+  const eventId = [event.eventId, event.idIn2003 ?? 0].find((id) => Object.hasOwn(translatedEventIds, id));
   if (eventId === undefined) return null;
   const params = localizeParams(event, translate);
   const keyPrefix = getKeyPrefix({ ...event, eventId }, params.to);

@@ -294,6 +294,7 @@ export {
 
 // A year in production
 
+export { migrateEventId } from './engine/version-16/event-ids.ts';
 export {
   FINALE,
   findMaintenanceWindow,
@@ -321,6 +322,7 @@ export {
 export { proposalSpecs, yearFaultTargets } from './production/event-pool.ts';
 export { type IncidentStatus, listYearIncidents, needsDiagnosis } from './production/incident-status.ts';
 export { findOutsideFailureEnd } from './production/incidents.ts';
+export { listProposals, toAnswerCommand } from './production/proposals.ts';
 export { listAnnouncedThreats, MAX_EVENTS_PER_QUARTER } from './production/quarter-events.ts';
 export { getRepairDays, isRepairLate, listRepairTickets } from './production/repair-tickets.ts';
 export {
@@ -335,6 +337,7 @@ export {
   type RequestedProposal,
 } from './production/request-state.ts';
 export { ROLLBACK_MINUTES } from './production/request-work.ts';
+export { PROPOSAL_FAULT, type ShiftProposalId, shiftProposalIds } from './production/shift-proposals.ts';
 export { countInStock, EXPRESS_FACTOR, getExpressPrice, serviceFees } from './production/spending.ts';
 export type { AnnouncedChange, Offer, YearPlan, YearRules } from './production/world.ts';
 export {
@@ -347,11 +350,6 @@ export {
   WINDOW_WEIGHT,
   type YearLapse,
 } from './production/year-scores.ts';
-export { getYear, isPlannedYear } from './production/year-state.ts';
-
-// Names from earlier releases
-
-export * from './deprecated.ts';
-export { listProposals, toAnswerCommand } from './production/proposals.ts';
-export { PROPOSAL_FAULT, type ShiftProposalId, shiftProposalIds } from './production/shift-proposals.ts';
+export { getYear } from './production/year-state.ts';
+export { emptyHandover } from './run/handover/handover.ts';
 export type { Proposal, ProposalId } from './run/incident/proposal.ts';

@@ -612,11 +612,56 @@ export {
 export { readStoreMemoryCounters, type StoreMemoryCounters } from './records/store-memory.ts';
 export { type ComputerLoad, computerLoad, listNicLoads, type NicLoad } from './records/system-load.ts';
 export { missingRightsStatus, type WindowsEventSourceAndId } from './records/windows-event-catalog.ts';
-export { hasEventId, type WindowsEventLevel, windowsLogNames } from './records/windows-event-definition.ts';
+export { type WindowsEventLevel, windowsLogNames } from './records/windows-event-definition.ts';
 export { listWindowsEvents, type WindowsEvent } from './records/windows-events.ts';
 
 // Faults, incidents, objectives and downtime
 
+export { findFrontEnd } from './balancing/forms-authentication.ts';
+export { maxNodes } from './cluster/analysis/computers.ts';
+export { isClusterDatabaseLoaded } from './cluster/commands/replace-cluster-database.ts';
+export { getReportedSide, listQuorumSides } from './cluster/dynamic-quorum/majority.ts';
+export {
+  findDynamicQuorum,
+  findWitnessResource,
+  getCoreGroup,
+  getDynamicQuorum,
+  getWitnessState,
+  isBuiltInGroup,
+  isQuarantined,
+  isWaitingForQuorum,
+} from './cluster/dynamic-quorum/state.ts';
+export { countNeededVotes, countTotalVotes } from './cluster/dynamic-quorum/vote-table.ts';
+export {
+  canAccessWitness,
+  getStorageAccessKey,
+  hasWitnessShare,
+  STORAGE_ACCOUNT_NAME,
+  WITNESS_SHARE_NAME,
+} from './cluster/dynamic-quorum/witness-access.ts';
+export { getFailoverLimit } from './cluster/groups/group-policy.ts';
+export { isGroupStopping } from './cluster/states.ts';
+export { isClusterStopped } from './cluster/stopped-cluster.ts';
+export { getGenerationRules, isAvailableIn } from './core/generation.ts';
+export { storageGroupNames } from './exchange/new-stores.ts';
+export { CUMULATIVE_UPDATE_ID, getUpdateStatus } from './failover/commands/install-update.ts';
+export { defaultMembershipSettings } from './failover/commands/set-membership-settings.ts';
+export { findLatestValidation, listValidationReports } from './failover/commands/validate-cluster.ts';
+export { getDrainStatus } from './failover/drain-actions.ts';
+export { listFileServers } from './failover/file-servers.ts';
+export { listRecentDepartures } from './failover/quarantine-actions.ts';
+export { isNodeKeptWaiting } from './failover/review-quorum.ts';
+export { toStartServiceCommand } from './failover/start-switches.ts';
+export {
+  getValidationOutcome,
+  severityByFinding,
+  type ValidationFinding,
+  type ValidationReport,
+  validationCategories,
+} from './failover/validation/report.ts';
+export { isAnyPartStarting } from './repair/parts.ts';
+export { isCard } from './repair/slots.ts';
+export { findStock } from './repair/spares-cart.ts';
 export {
   areObjectivesMet,
   CLOSING_MS,
@@ -626,12 +671,27 @@ export {
   isWrappingUp,
   WRAP_UP_MS,
 } from './run/closing.ts';
-export { findTechnicianVisit, getVisitMs, listFaultsBehindReport } from './run/commands/call-technician.ts';
+export {
+  findTechnicianVisit,
+  getVisitMs,
+  isTechnicianBusy,
+  listFaultsBehindReport,
+} from './run/commands/call-technician.ts';
+export { findShippingHours } from './run/commands/order-part.ts';
 export {
   findDelegation,
   isDelegationOffered,
   listColleagueMistakes,
 } from './run/delegation/delegation-state.ts';
+export {
+  availabilityOverHorizon,
+  countAllAffectedUsers,
+  countScoredUsers,
+  getLossWeightedUserCount,
+  hasMailServiceStarted,
+  lostUserMs,
+  lostUserMsForEvs,
+} from './run/downtime.ts';
 export { listDetectedNodeFailures } from './run/failure-detection.ts';
 export { getFaultTargetAndNewOwner } from './run/fault-outcome.ts';
 export { findFaultSpec } from './run/faults/fault-specs.ts';
@@ -665,9 +725,12 @@ export {
   listUnfixedCauses,
   listUnfixedRequiredCauseIds,
 } from './run/incident/incident-state.ts';
+export { isPossibleCause } from './run/incident/possible-causes.ts';
 export { listLatentDefects } from './run/latent-defects.ts';
 export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';
+export { isAnyNodeInTransition } from './run/node-transitions.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
+export { listPowerSourcesOf } from './run/objectives/hardware-conditions.ts';
 export type { MissingPart, MissingPartCode } from './run/objectives/missing-part.ts';
 export {
   isObjectiveUnlocked,
@@ -679,6 +742,14 @@ export { isSettling } from './run/recovery-phase.ts';
 export { listRedundancyWeaknesses, listRiskWeaknesses } from './run/redundancy-progress.ts';
 export { type DisplayedRisk, listCurrentRiskReasons, toDisplayedRisks } from './run/risk.ts';
 export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
+export type { ScoredService } from './run/services/scored-service.ts';
+export {
+  findServiceByName,
+  getServiceImpact,
+  isServiceUp,
+  listScoredServices,
+  listServices,
+} from './run/services/services.ts';
 export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
 export {
   isColleagueWorking,
@@ -688,75 +759,3 @@ export {
   type Work,
   type WorkKind,
 } from './run/work.ts';
-
-// Names from earlier releases
-
-export { findFrontEnd } from './balancing/forms-authentication.ts';
-export { maxNodes } from './cluster/analysis/computers.ts';
-export { isClusterDatabaseLoaded } from './cluster/commands/replace-cluster-database.ts';
-export { getReportedSide, listQuorumSides } from './cluster/dynamic-quorum/majority.ts';
-export {
-  findDynamicQuorum,
-  findWitnessResource,
-  getCoreGroup,
-  getDynamicQuorum,
-  getWitnessState,
-  isBuiltInGroup,
-  isQuarantined,
-  isWaitingForQuorum,
-} from './cluster/dynamic-quorum/state.ts';
-export { countNeededVotes, countTotalVotes } from './cluster/dynamic-quorum/vote-table.ts';
-export {
-  canAccessWitness,
-  getStorageAccessKey,
-  hasWitnessShare,
-  STORAGE_ACCOUNT_NAME,
-  WITNESS_SHARE_NAME,
-} from './cluster/dynamic-quorum/witness-access.ts';
-export { getFailoverLimit } from './cluster/groups/group-policy.ts';
-export { isGroupStopping } from './cluster/states.ts';
-export { isClusterStopped } from './cluster/stopped-cluster.ts';
-export { getGenerationRules, isAvailableIn } from './core/generation.ts';
-export { beganBeforeHandover } from './core/rules-version.ts';
-export * from './deprecated-selectors.ts';
-export { storageGroupNames } from './exchange/new-stores.ts';
-export { CUMULATIVE_UPDATE_ID, getUpdateStatus } from './failover/commands/install-update.ts';
-export { defaultMembershipSettings } from './failover/commands/set-membership-settings.ts';
-export { findLatestValidation, listValidationReports } from './failover/commands/validate-cluster.ts';
-export { getDrainStatus } from './failover/drain-actions.ts';
-export { listFileServers } from './failover/file-servers.ts';
-export { listRecentDepartures } from './failover/quarantine-actions.ts';
-export { isNodeKeptWaiting } from './failover/review-quorum.ts';
-export { toStartServiceCommand } from './failover/start-switches.ts';
-export {
-  getValidationOutcome,
-  severityByFinding,
-  type ValidationFinding,
-  type ValidationReport,
-  validationCategories,
-} from './failover/validation/report.ts';
-export { isAnyPartStarting } from './repair/parts.ts';
-export { isCard } from './repair/slots.ts';
-export { findStock } from './repair/spares-cart.ts';
-export { isTechnicianBusy } from './run/commands/call-technician.ts';
-export { findShippingHours } from './run/commands/order-part.ts';
-export {
-  availabilityOverHorizon,
-  countAllAffectedUsers,
-  countScoredUsers,
-  getLossWeightedUserCount,
-  hasMailServiceStarted,
-  lostUserMs,
-  lostUserMsForEvs,
-} from './run/downtime.ts';
-export { isPossibleCause } from './run/incident/possible-causes.ts';
-export { isAnyNodeInTransition } from './run/node-transitions.ts';
-export { listPowerSourcesOf } from './run/objectives/hardware-conditions.ts';
-export type { ScoredService } from './run/services/scored-service.ts';
-export {
-  findServiceByName,
-  getServiceImpact,
-  isServiceUp,
-  listScoredServices,
-  listServices,
-} from './run/services/services.ts';

@@ -1,7 +1,6 @@
 export { invariant } from './assert.ts';
 export { findClosestMatch } from './closest-match.ts';
 export { maskCodeSpans, splitCodeSpans, toPlainText } from './code-spans.ts';
-export * from './deprecated.ts';
 export { exhaust } from './exhaust.ts';
 export { hashOf, IncrementalHasher, serializeCached, serializeCanonical } from './hash.ts';
 export { isRecord } from './is-record.ts';

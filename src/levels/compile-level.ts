@@ -182,7 +182,6 @@ export function toSetup(level: LevelFile): WorldSetup {
     ...(level.allowedWeaknesses === undefined ? {} : { allowedWeaknesses: level.allowedWeaknesses }),
     ...(level.diagnosisTime === undefined ? {} : { diagnosisMs: durationToMs(level.diagnosisTime) }),
     ...(level.challenge === undefined ? {} : { challenge: compileChallenge(level, level.challenge) }),
-    followsProtocol: true,
     deadlineMs: durationToMs(level.deadline),
     faults: level.faults.map(toScheduledFault),
   };

@@ -41,6 +41,8 @@ export interface CompiledLevel {
   /** The files in `C:\Scripts`. Only the consoles read them, so the hash omits them. */
   readonly scripts?: readonly LevelScript[];
   readonly reference: readonly CompiledScriptStep[];
+  /** Par for one seed under the rules with which the level was stored. Present only if `reference` no longer works. */
+  readonly archivedParUserMs?: number;
   /** Other valid solutions, whose planned outages par also covers. Absent if the level defines none. */
   readonly alternatives?: readonly ScriptVariation[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */

@@ -18,7 +18,6 @@ export type {
 export { type ConsoleId, consoleIds } from './console-ids.ts';
 export { parseWithCorrections } from './correct-values.ts';
 export type { CourseMetadata, Skill } from './course-metadata.ts';
-export * from './deprecated.ts';
 export {
   type CardModelName,
   cardModels,

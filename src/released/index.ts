@@ -1,3 +1,4 @@
+export { closeAsItStands, hadReportGrace, withArchivedPar } from './archived-results.ts';
 export { findArchivedQuestionBank, findPlayedLevel, loadArchivedQuestionBanks } from './archives.ts';
 export { listArchivedKeyFiles, listArchiveFiles } from './list-archive-files.ts';
 export { openAnySave, resumeAnySave } from './open-any-save.ts';

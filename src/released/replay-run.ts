@@ -12,6 +12,7 @@ import {
   type Session,
 } from '#session';
 import type { ArchivedEngine } from './archive-format.ts';
+import { archivedSessions } from './archived-results.ts';
 import { loadArchivedEngine } from './load-archive.ts';
 import { openAnySave, withOriginalMedalCriteria } from './open-any-save.ts';
 
@@ -33,30 +34,38 @@ export async function replayRun(
   return failure === null ? started : err(failure);
 }
 
-/** Replays only the segments that predate the current rules. If there are none, the session is at the level's start. */
+/**
+ * Replays only the segments that predate the current rules. If there are none, the session is at the level's start.
+ *
+ * @param oldestRules the oldest rules version that the run may use
+ */
 export async function replayEarlierRuleSegments(
   level: CompiledLevel,
   seed: number,
   run: RecordedRun,
+  oldestRules = 0,
 ): Promise<Result<Session, ReplayFailure>> {
   const segments = listRunSegments(run);
   if (run.simVersion > simVersion || !isAscending(segments)) return UNSUPPORTED;
-  let save: SaveFile | null = null;
+  if (segments.some((segment) => segment.simVersion < oldestRules)) return UNSUPPORTED;
+  let last: Session | null = null;
   let offset = 0;
   for (const segment of segments.filter((one) => one.simVersion < simVersion)) {
     const engine = await loadArchivedEngine(segment.simVersion);
     if (engine === null) return UNSUPPORTED;
     const opened: Result<Session, unknown> =
-      save === null ? ok(engine.createSession({ level, seed })) : await migrateTo(engine, save);
+      last === null ? ok(engine.createSession({ level, seed })) : await migrateTo(engine, last.save());
     if (!opened.ok) return UNSUPPORTED;
     const failure = replaySegment(opened.value, run.entries.slice(offset, segment.seq), segment, offset);
     if (failure !== null) return err(failure);
-    save = opened.value.save();
+    last = opened.value;
     offset = segment.seq;
   }
-  if (save === null) return ok(createSession({ level, seed }));
-  const migrated = await openAnySave(save, () => level);
-  return migrated.ok ? migrated : UNSUPPORTED;
+  if (last === null) return ok(createSession({ level, seed }));
+  const migrated = await openAnySave(last.save(), () => level);
+  if (!migrated.ok) return UNSUPPORTED;
+  if (run.simVersion < simVersion) archivedSessions.set(migrated.value, last);
+  return migrated;
 }
 
 function isAscending(segments: readonly RunSegment[]): boolean {

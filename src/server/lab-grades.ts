@@ -4,14 +4,15 @@ import {
   type GradingPolicy,
   getCutoff,
   getLabActivity,
-  hasReportGrace,
   isGradableAttempt,
+  lacksOnlyReport,
   REPORT_GRACE_MS,
   type ReportedDeskState,
   selectCountedAttempt,
   withTimelyReport,
 } from '#classroom';
 import { getDiagnosisPoints, getMedalPoints } from '#exam';
+import { hadReportGrace } from '#released';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab } from './class-kinds.ts';
 import {
@@ -100,7 +101,9 @@ function findReportDeadline(lab: Lab, work: LabWork, runs: UnfinishedRuns, now: 
   const attempts = withUngradedReasons(gradeUntil(lab, work, cutoff, runs).attempts, work.policy);
   const run = attempts.find(({ attempt, ending }) => attempt === work.attempt && ending === 'unfinished');
   const isOpen = run !== undefined && run.laterPoints === undefined && run.ungraded === undefined;
-  return isOpen && hasReportGrace(run) ? cutoff + REPORT_GRACE_MS : undefined;
+  return isOpen && hadReportGrace(run.simVersion) && lacksOnlyReport(run)
+    ? cutoff + REPORT_GRACE_MS
+    : undefined;
 }
 
 /** Whether a trainee had taken part in an attempt by a wall-clock time. Outside a team, they always have. */
@@ -118,7 +121,8 @@ function gradeUntil(lab: Lab, work: LabWork, time: number | undefined, runs: Unf
   const { seat, policy, attendance } = work;
   const cutOff = runs(seat, time);
   const later = work.attempts.find(({ attempt }) => attempt === cutOff?.attempt);
-  const run = cutOff && withTimelyReport(cutOff, later, time ?? 0);
+  const run =
+    cutOff && hadReportGrace(cutOff.simVersion) ? withTimelyReport(cutOff, later, time ?? 0) : cutOff;
   const ended = work.attempts
     .filter(({ attempt }) => hasAttended(attendance, attempt))
     .map((one) => scoreAttempt(lab, one));

@@ -84,7 +84,6 @@ export {
   findVersionMismatch,
 } from './counterfactual/recovery-attempts.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
-export * from './deprecated.ts';
 export { EngineError } from './engine-error.ts';
 export { type ExplainedRisk, explainRisks, followsFromDownNode } from './explain-risks.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
@@ -186,7 +185,7 @@ export { type RunSnapshot, toSaveFile, upgradeVersion1Save } from './save-file.t
 export { replayHistory } from './saved-history.ts';
 export { sumLoss } from './scoring/allowances.ts';
 export { isWorkUnfinished, listHandoverWeaknesses } from './scoring/handover.ts';
-export { slowToHumanPace } from './scoring/reference-run.ts';
+export { getReferenceRun, slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome, getParSoFar } from './scoring/score-run.ts';
 export { getTimedResult, type TimedResult } from './scoring/timed-result.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';

@@ -54,11 +54,9 @@ export function runSetupSteps(level: CompiledLevel, seed: number): SetupResult {
  */
 export const getInitialWorld = memoizeByLevelAndSeed((template: CompiledLevel, seed): World => {
   const level = instantiateLevel(template, seed);
-  const world: World =
-    level.past === null
-      ? withLevelServices(createWorld(toWorldSetup(level), seed), level)
-      : createWorldAfterSetup(level, seed);
-  return level.setup.followsProtocol ? world : { ...world, goal: { ...world.goal, hasEarlierLevel: true } };
+  return level.past === null
+    ? withLevelServices(createWorld(toWorldSetup(level), seed), level)
+    : createWorldAfterSetup(level, seed);
 });
 
 /**

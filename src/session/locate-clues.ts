@@ -1,5 +1,5 @@
-import type { Clue, IncidentCause, LocatedClue, World } from '#domain';
-import { buildClusterLog, hasEventId, listWindowsEvents, rows } from '#domain/selectors';
+import { type Clue, type IncidentCause, type LocatedClue, migrateEventId, type World } from '#domain';
+import { buildClusterLog, listWindowsEvents, rows } from '#domain/selectors';
 import type { SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
@@ -29,7 +29,7 @@ export function locateClue(world: World, cause: IncidentCause, declared: Clue): 
   const entries = computers.flatMap<Extract<LocatedClue, { at: SimTime }>>((computer) =>
     clue.kind === 'event'
       ? listWindowsEvents(world, computer)
-          .filter((event) => hasEventId(event, clue.id))
+          .filter((event) => event.eventId === migrateEventId(clue.id, world.generation))
           .map(({ eventId, at, log }) => ({ ...clue, id: eventId, computer, at, log }))
       : buildClusterLog(world, computer)
           .lines.filter(({ type }) => type === clue.entry)

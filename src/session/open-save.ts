@@ -1,23 +1,18 @@
 import {
   currentRulesMigrationPlan,
   isCommandAllowedForActor,
-  listInvariantViolations,
-  migrateWorld,
-  type OldWorld,
   parseCommand,
   type RulesMigrationPlan,
-  type World,
 } from '#domain';
-import { err, hashOf, ms, ok, type Result, serializeCanonical } from '#kernel';
+import { err, ms, ok, type Result, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { continueSession, restoreSessionFromLog, resumeSession } from './create-session.ts';
+import { restoreSessionFromLog, resumeSession } from './create-session.ts';
 import { instantiateLevel } from './instantiate-level.ts';
-import { isReplayableFromStart, saveToRecordedRun } from './recorded-run.ts';
+import { migrateSave } from './migrate-save.ts';
+import { fail, findInvariantViolation, messageOf, type OpenResult } from './save-errors.ts';
 import { computeSaveChecksum } from './save-file.ts';
 import { findSaveShapeError } from './save-shape.ts';
 import type { SaveError, SaveFile, SaveFileV1, Session } from './session-types.ts';
-
-type OpenResult = Result<Session, SaveError>;
 
 type FindLevel = (id: string) => CompiledLevel | null;
 
@@ -85,12 +80,16 @@ function replaySave(save: SaveFile): OpenResult {
   return replayAndVerify({ ...save, report: finishedEarlier ? save.report : null });
 }
 
-/** Restores the saved reference solution. The level hash does not cover it, but it determines par. */
-function withSavedSolution(current: CompiledLevel, { reference }: CompiledLevel): CompiledLevel {
+/** Restores what determines par, which the level hash does not cover. */
+function withSavedSolution(
+  current: CompiledLevel,
+  { reference, archivedParUserMs }: CompiledLevel,
+): CompiledLevel {
   // Runs from the editor and from hosted exams may have been saved without a solution.
   const isDifferent =
     reference?.length > 0 && serializeCanonical(reference) !== serializeCanonical(current.reference);
-  return isDifferent ? { ...current, reference } : current;
+  const level = isDifferent ? { ...current, reference } : current;
+  return archivedParUserMs === undefined ? level : { ...level, archivedParUserMs };
 }
 
 function openVersion1Save(
@@ -149,35 +148,6 @@ function replayAndVerify(save: SavedLog): OpenResult {
   }
 }
 
-/**
- * Migrates the saved world to the current rules and resumes from it. Replaying the log under different rules
- * could give a different result.
- */
-function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesMigrationPlan): OpenResult {
-  const actualHash = hashOf(save.world);
-  if (actualHash !== save.hash) return fail('hash', 'world', actualHash);
-  const world = migrateWorld(save.world as unknown as OldWorld, save.simVersion, rules);
-  if (world === null) return fail('simVersion', 'simVersion', String(save.simVersion));
-  const problem = findInvariantViolation(world);
-  if (problem !== null) return fail('malformed', 'world', problem);
-  const criteria = save.base?.criteria;
-  const base = {
-    world,
-    rules: save.simVersion,
-    ...(isReplayableFromStart(save) ? { history: saveToRecordedRun(save) } : {}),
-    ...(criteria === undefined ? {} : { criteria }),
-  };
-  return ok(continueSession(level, save.seed, base, { ...save, takenBack: save.takenBack ?? 0 }));
-}
-
-function findInvariantViolation(world: World): string | null {
-  try {
-    return listInvariantViolations(world)[0] ?? null;
-  } catch (error) {
-    return messageOf(error);
-  }
-}
-
 function parseJson(json: unknown): Result<unknown, SaveError> {
   if (typeof json !== 'string') return ok(json);
   try {
@@ -185,10 +155,4 @@ function parseJson(json: unknown): Result<unknown, SaveError> {
   } catch (error) {
     return fail('notJson', '', messageOf(error));
   }
-}
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
-function fail(code: SaveError['code'], path: string, detail: string): Result<never, SaveError> {
-  return err({ code, path, detail });
 }

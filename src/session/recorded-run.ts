@@ -64,13 +64,6 @@ export function sessionToRecordedRun(session: Session): RecordedRun {
   return saveToRecordedRun({ base: session.base, log: session.log(), at, hash: session.hash(), simVersion });
 }
 
-/** Whether the save contains enough history to be replayed from the start of the level. */
-export function isReplayableFromStart(save: Pick<RunSource, 'base' | 'simVersion'>): boolean {
-  return save.base === null
-    ? save.simVersion >= FIRST_RECORDED_RULES_VERSION
-    : save.base.history !== undefined;
-}
-
 /** Truncates a run to its first `count` entries. */
 export function truncateRun(run: RecordedRun, count: number): RecordedRun {
   if (count >= run.entries.length) return run;

@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 import { findNondeterministicCode } from '../../scripts/checks/determinism.ts';
-import { findDeprecatedImports, findWildcardExports } from '../../scripts/checks/entry-points.ts';
+import { findWildcardExports } from '../../scripts/checks/entry-points.ts';
 import { findPhaserGlobal } from '../../scripts/checks/phaser-global.ts';
 import { findRawControls } from '../../scripts/checks/raw-controls.ts';
+import { findRulesVersionTests } from '../../scripts/checks/rules-version.ts';
 import { findSizeViolations } from '../../scripts/checks/size-limits.ts';
 import { formatFinding, readSources } from '../../scripts/checks/source-files.ts';
 
@@ -59,18 +60,20 @@ describe('entry points', () => {
 
   it('must list their exports by name', () => {
     expect(findWildcardExports(planted, imports).map(formatFinding)).toEqual([
+      'src/kernel/index.ts:2: an entry point must list its exports by name',
       'src/kernel/index.ts:3: an entry point must list its exports by name',
-      'src/kernel/index.ts:4: an entry point must list its exports by name',
     ]);
   });
+});
 
-  it('have deprecated names that product code cannot use', () => {
-    expect(findDeprecatedImports(planted, imports).map(formatFinding)).toEqual([
-      'src/kernel/hash.ts:1: lanes is deprecated in ./deprecated.ts',
-      'src/session/replay.ts:1: canonical is deprecated in #kernel',
-      'src/session/replay.ts:4: lanes is deprecated in #kernel',
-    ]);
-  });
+it('detects a test of the rules version outside the migrations and the archive', () => {
+  const found = findRulesVersionTests(readSources(`${FIXTURES}/rules-version`, ['src'])).map(formatFinding);
+  expect(found.map((line) => line.split(': ')[0]).sort()).toEqual([
+    'src/domain/run/medal.ts:1',
+    'src/domain/run/medal.ts:1',
+    'src/session/score.ts:3',
+    'src/session/score.ts:4',
+  ]);
 });
 
 describe('raw controls', () => {

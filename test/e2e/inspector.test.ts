@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { chartStatePath, rows } from '#domain';
+import { chartStatePath, rows } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';

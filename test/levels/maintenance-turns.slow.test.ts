@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Design, defaultTiming } from '#domain';
+import type { Design } from '#domain';
 import { evaluateDesign, getChallengeRules, listReferenceDesigns } from '#session';
 import { getBuiltInLevel } from './support.ts';
 
@@ -24,18 +24,13 @@ it('gives a design that is tuned to one node no gold, in any order of its rows',
   expect(score([rows[1], rows[0], rows[2]])).toEqual(tuned);
 });
 
-it('ignores the row order of an active/active pair, except in a level of release 802e4b09', () => {
+it('ignores the row order of an active/active pair', () => {
   const pair = getBuiltInLevel('56-design-virtual-servers');
-  const { buildsInRackOrder: _order, ...challenge } = getChallengeRules(pair);
-  const released = { ...pair, setup: { ...pair.setup, challenge, timing: defaultTiming } };
   const design = listReferenceDesigns(pair).at(1)?.design;
   if (design === undefined) throw new Error('The challenge has no second reference design.');
-  const scoreBothOrders = (version: typeof pair) =>
-    [design.sheet.virtualServers, design.sheet.virtualServers.toReversed()].map(
-      (virtualServers) =>
-        evaluateDesign(version, { ...design, sheet: { ...design.sheet, virtualServers } }).scores
-          .downtimeMinutes,
-    );
-  expect(new Set(scoreBothOrders(pair)).size).toBe(1);
-  expect(scoreBothOrders(released)).toEqual([5.3, 6.3]);
+  const scores = [design.sheet.virtualServers, design.sheet.virtualServers.toReversed()].map(
+    (virtualServers) =>
+      evaluateDesign(pair, { ...design, sheet: { ...design.sheet, virtualServers } }).scores.downtimeMinutes,
+  );
+  expect(new Set(scores).size).toBe(1);
 });

@@ -7,7 +7,7 @@ import {
   getLevelDisclosure,
 } from '#cluster-view';
 import type { NodeId, World } from '#domain';
-import { getNlbPhase } from '#domain';
+import { getNlbPhase } from '#domain/selectors';
 import { type ChartState, ms, toStatePath } from '#kernel';
 import { consoleIds } from '#levels';
 import { createSession, type Session } from '#session';

@@ -82,10 +82,6 @@ async function look(model: CourseModel): Promise<Gradebook> {
   }, POLL);
   for (const views of [early, late]) expectAgreement(views, readRecords(gradebook));
   expectTrueFigures(gradebook, model);
-  const { mistakes } = await model.course.review();
-  for (const { id, grading } of gradebook.activities)
-    if (grading.isUnused && gradebook.rows.every(({ cells }) => cells.every((cell) => cell?.percent == null)))
-      expect(mistakes.filter(({ activity }) => activity === id)).toEqual([]);
   pendingStatements += listPending(early).length;
   return gradebook;
 }
@@ -137,17 +133,4 @@ it('every page and export of a course states the same results, or that they are 
     },
   );
   expect(pendingStatements).toBeGreaterThan(0);
-});
-
-it('the course review counts the members of a team, and leaves out a lab that nobody started', async () => {
-  const model = await CourseModel.create(server, instructor.client);
-  await model.apply({ kind: 'work', who: 'Anna', lab: SOLO, until: 'briefing' });
-  await model.apply({ kind: 'close', lab: SOLO });
-  await model.apply({ kind: 'work', who: 'Anna', lab: SOLO, until: 'half' });
-  await model.apply({ kind: 'work', who: 'Ben', lab: YEAR, until: 'briefing' });
-  await model.apply({ kind: 'work', who: 'Anna', lab: TEAM, until: 'half' });
-  model.close();
-  expect((await model.course.review()).mistakes).toMatchObject([
-    { activity: model.course.activities[TEAM], kind: 'unfinished', trainees: 2, participants: 2 },
-  ]);
 });

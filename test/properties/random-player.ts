@@ -4,8 +4,8 @@ import {
   isCommandAllowedForActor,
   listInvariantViolations,
   type World,
-  WRAP_UP_MS,
 } from '#domain';
+import { WRAP_UP_MS } from '#domain/selectors';
 import { hashOf, minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {

@@ -2,16 +2,18 @@ import fc from 'fast-check';
 import {
   advanceWorldTo,
   buildScoreReport,
-  countWeightedAffectedEvsUsers,
-  countWeightedEmptyMailboxUsers,
   executeCommand,
   listInvariantViolations,
-  listScoredEvss,
-  lostUserMs,
   nextEventAt,
-  rows,
   type World,
 } from '#domain';
+import {
+  countWeightedAffectedEvsUsers,
+  countWeightedEmptyMailboxUsers,
+  listScoredEvss,
+  lostUserMs,
+  rows,
+} from '#domain/selectors';
 import { ms } from '#kernel';
 import { injectFaultNow } from './random-faults.ts';
 import { type RandomAction, type RandomStep, randomSteps, resolveRandomStep } from './random-steps.ts';

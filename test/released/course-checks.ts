@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ClassFindings, ClassRecord, CourseReview, Gradebook } from '#classroom';
+import type { ClassFindings, ClassRecord, Gradebook } from '#classroom';
 import { Instructor, listGrades } from '../support/class/archive-client.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { CourseTrainee } from '../support/class/course.ts';
@@ -23,20 +23,9 @@ const POLLING = { timeout: 60_000 };
 
 const readCourses = ({ release }: Upgrade) => readJsonFixture<CourseFixture>(`${release}/courses.json`);
 
-/** Corrects a review from release 2261d448, which counted a team as one trainee. */
-function withTeamMembers({ mistakes, topics }: CourseReview, { activities }: Gradebook) {
-  const corrected = mistakes.map((one) => {
-    const size = activities.find(({ id }) => id === one.activity)?.settings.teams ?? 1;
-    return { ...one, trainees: one.trainees * size, participants: one.participants * size };
-  });
-  return { mistakes: corrected.sort((a, b) => b.trainees - a.trainees), topics };
-}
-
-/** A review's findings are not stored. They are computed in the background, and have their own test. */
-const getStoredReview = (release: string, review: CourseReview, gradebook: Gradebook) =>
-  release === '13'
-    ? withTeamMembers(review, gradebook)
-    : { mistakes: review.mistakes, topics: review.topics };
+/** Removes what releases up to 1.1.0 reported only for their course review. */
+const withoutMistakes = (response: unknown): object =>
+  JSON.parse(JSON.stringify(response), (key, value) => (key === 'mistakes' ? undefined : value));
 
 /** Checks the results of the recorded courses. */
 export function checkCourseResults(upgrade: Upgrade): void {
@@ -75,12 +64,10 @@ export function checkCourseResults(upgrade: Upgrade): void {
     it('keeps a team’s grades, the results of years, the votes and a voided grade', () =>
       expectTeamYearVotesAndVoidedGrade(upgrade.server.instructor, course));
 
-  it('keeps the class list, gradebooks, homework deadlines, course review and plan', async () => {
-    for (const [path, response] of Object.entries(responses))
+  it('keeps the class list, gradebooks, homework deadlines and plan', async () => {
+    for (const [path, response] of Object.entries(responses).filter(([one]) => !one.endsWith('/review')))
       expect(await upgrade.server.instructor.request('GET', path), path).toMatchObject(
-        path.endsWith('/review')
-          ? getStoredReview(upgrade.release, response as CourseReview, gradebook)
-          : response,
+        withoutMistakes(response),
       );
   });
 

@@ -3,7 +3,6 @@ import { readJsonFixture } from './fixtures.ts';
 import { type InterfaceKind, interfaceListers, type Names } from './public-interfaces.ts';
 import { recordedVersions } from './saved-runs.ts';
 
-/** The snapshot for rules version 10 lists only exports. */
 const snapshots = recordedVersions.map((version) =>
   readJsonFixture<Partial<Record<InterfaceKind, Names>>>(`${version}/interfaces.json`),
 );
@@ -11,8 +10,10 @@ const snapshots = recordedVersions.map((version) =>
 const qualify = (names: Names = {}): readonly string[] =>
   Object.entries(names).flatMap(([owner, members]) => members.map((member) => `${owner}: ${member}`));
 
-/** Routes that only the game's own pages called, and whose purpose is gone. */
+/** Routes that the manual never showed, and that no page calls any longer. */
 const RETIRED = [
+  '/class/trainer/courses/*/review: GET',
+  '/class/trainer/courses/*/review: HEAD',
   '/class/trainer/classes/*/warned: POST',
   '/class/trainer/seats/*/give: POST',
   '/class/trainer/seats/*/deny: POST',

@@ -44,8 +44,8 @@ const world9: OldWorld = {
 
 describe('migration from rules version 9', () => {
   it('creates a computer object for each network name that was online with Kerberos (O-1)', () => {
-    const world = migrateWorld(world9, 9, { ...currentRulesMigrationPlan, version: 10 });
-    expect(world?.directory).toEqual({
+    const world = currentRulesMigrationPlan.migrations[9]?.(world9);
+    expect(world?.['directory']).toEqual({
       domain: 'corp.example',
       computerObjects: [{ name: 'EVS1', resource: names.kerberos }],
     });

@@ -20,19 +20,8 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { play, solutionOf } from '../support/class/solution.ts';
 import { startTestServer } from '../support/class/test-server.ts';
 
-/** Public names, grouped by the command, file or module that provides them. */
+/** Public names, grouped by the command or file that provides them. */
 export type Names = Readonly<Record<string, readonly string[]>>;
-
-const ENTRY_POINTS = ['kernel', 'domain', 'levels', 'session', 'released'];
-
-async function listExports(): Promise<Names> {
-  const names: Record<string, string[]> = {};
-  for (const folder of ENTRY_POINTS) {
-    const entryPoint = await import(`../../src/${folder}/index.ts`);
-    names[`#${folder}`] = Object.keys(entryPoint).filter((name) => entryPoint[name] !== undefined);
-  }
-  return names;
-}
 
 /** Lists the subcommands, flags, flag values and argument positions of a command and its descendants. */
 function describeCommand(command: Command, path = command.name()): Names {
@@ -173,7 +162,6 @@ export const interfaceListers = {
   simulatorCommands: listSimulatorCommands,
   routes: listRoutes,
   csvColumns: listCsvColumns,
-  exports: listExports,
 } satisfies Record<string, () => Promise<Names>>;
 
 export type InterfaceKind = keyof typeof interfaceListers;

@@ -1,5 +1,5 @@
-import { type Diagnosis, listProposals, proposalSpecs, type ScoreReport, WRAP_UP_MS } from '#domain';
-import { isShift, listCauseComponents, listShiftIncidents } from '#domain/selectors';
+import { type Diagnosis, listProposals, proposalSpecs, type ScoreReport } from '#domain';
+import { isShift, listCauseComponents, listShiftIncidents, WRAP_UP_MS } from '#domain/selectors';
 import type { CompiledScriptStep } from '#levels';
 import { runScriptOnTarget, type Session, START_REAL_TIME, sessionToScriptTarget } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';

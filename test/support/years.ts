@@ -42,13 +42,6 @@ function startWithRules(level: CompiledLevel, seed: number, rules: RuleChanges):
   return createSession({ level: { ...level, setup, hash: levelHashOf({ ...level, setup }) }, seed });
 }
 
-/** Starts a year from a level that an earlier release stored, whose proposals are not change requests. */
-export function startEarlierYear(seed: number, rules: RuleChanges = {}): Session {
-  const challenge = getBuiltInLevel(LAW_FIRM);
-  const { followsProtocol: _, ...setup } = challenge.setup;
-  return startWithRules(getYearLevel({ ...challenge, setup }), seed, rules);
-}
-
 /** The rules of a year without a plan, in which only drives fail. */
 export const quietRules: RuleChanges = {
   quarters: undefined,

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import type { ClassRecord } from '#classroom';
-import { DAY_MS, QUARTER_MS, YEAR_MS } from '#domain';
+import { QUARTER_MS, YEAR_MS } from '#domain';
 import { FORM_LENGTH } from '#exam';
+import { DAY_MS } from '#kernel';
 import { createSession, playYear, scriptedOperator } from '#session';
 import { getBuiltInLevel } from '../../../test/levels/support.ts';
 import { play, solutionOf, splitSolution } from '../../../test/support/class/solution.ts';

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Adjustment, ClassRecord } from '#classroom';
-import { DAY_MS } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
+import { DAY_MS } from '#kernel';
 import { toYearLevelId } from '#session';
 import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import {
@@ -77,7 +77,7 @@ export async function recordCourses(
   const { classes } = await instructor.request<{ classes: ClassRecord[] }>('GET', 'trainer/classes');
   const paths = [
     ...classes.map(({ id }) => `trainer/classes/${id}/gradebook`),
-    ...[`${course.path}/review`, `${course.path}/plan`, `${course.path}/votes`, 'trainer/classes'],
+    ...[`${course.path}/plan`, `${course.path}/votes`, 'trainer/classes'],
   ];
   const responses: Record<string, object> = {};
   for (const path of paths) responses[path] = await instructor.request('GET', path);

@@ -4,7 +4,6 @@ import {
   classRecordSchema,
   courseCatalogSchema,
   coursePlanSchema,
-  courseReviewSchema,
   courseUpdateSchema,
   gradebookSchema,
   gradingUpgradeSchema,
@@ -32,7 +31,6 @@ export const courseRoutes = {
   }),
   update: route('POST', '/class/trainer/courses/:id', { body: courseUpdateSchema }),
   getPlan: route('GET', '/class/trainer/courses/:id/plan', { response: coursePlanSchema }),
-  getReview: route('GET', '/class/trainer/courses/:id/review', { response: courseReviewSchema }),
   exportScorm: route('GET', '/class/trainer/courses/:id/scorm', {
     query: z.object({ version: z._default(z.enum(['1.2', '2004']), '2004') }),
     response: unchecked<Blob>(),

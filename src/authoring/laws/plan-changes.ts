@@ -119,7 +119,7 @@ const generators: { readonly [K in Setting['kind']]?: Generator<K> } = {
 /** Lists ways to deviate from each setting of the level's written plan, by name. */
 export const listPlanChanges = (world: World): ReadonlyMap<string, WeaknessChange> =>
   new Map(
-    (world.goal.handover?.plan ?? []).flatMap(
+    (world.goal.handover.plan ?? []).flatMap(
       (setting) =>
         (generators[setting.kind] as Generator<Setting['kind']> | undefined)?.(world, setting) ?? [],
     ),
@@ -137,7 +137,7 @@ export function isCableOffPlan({ goal }: World, command: Command): boolean {
         setting.from.includes(port) &&
         !setting.to.map(getDeviceName).includes(device);
   const { from, to } = command;
-  return (goal.handover?.plan ?? []).some(
+  return (goal.handover.plan ?? []).some(
     (setting) => isOffPlan(setting, from, getDeviceName(to)) || isOffPlan(setting, to, getDeviceName(from)),
   );
 }

@@ -5,11 +5,11 @@ import {
   toCalendarDate,
 } from '#content';
 import type { World } from '#domain';
+import { migrateEventId } from '#domain';
 import {
   buildClusterLog,
   deviceOperatingStatus,
   findNodeByName,
-  hasEventId,
   listWindowsEvents,
   type WindowsEvent,
   withLocalTimestamps,
@@ -121,7 +121,9 @@ function renderEvents(exhibit: ExhibitOf<'events'>, context: RenderContext): Lin
   const all = withLocalTimestamps(world, node, listWindowsEvents(world, node)).filter(
     (event) => event.log === log,
   );
-  const matching = all.filter((event) => ids?.some((id) => hasEventId(event, id)) ?? true);
+  const matching = all.filter(
+    (event) => ids?.some((id) => migrateEventId(id, world.generation) === event.eventId) ?? true,
+  );
   if (matching.length > 0)
     return ok(joinBlocks(matching.slice(-last).map((event) => formatEvent(event, exhibit, context))));
   const logged = [...new Set(all.map(({ eventId }) => eventId))].join(', ') || 'none';

@@ -50,6 +50,4 @@ export interface ChallengeRules {
   /** The design sheet with which the challenge starts. */
   readonly sheet: DesignSheet;
   readonly catalog: Catalog;
-  /** Absent in a level that release 802e4b09 compiled, whose designs must keep their scores. */
-  readonly buildsInRackOrder?: true;
 }

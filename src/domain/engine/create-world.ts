@@ -71,6 +71,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
       closesBy: null,
       constraints: [],
       unsafeActs: [],
+      isInSetup: true,
       handover: emptyHandover,
     },
     ledger: emptyLedger,
@@ -134,13 +135,12 @@ export function beginRun(world: World, setup: WorldSetup): World {
   );
   const { colleagues, causes, challenge, constraints = [] } = setup;
   // A fault in the last setup step can be injected at time 0.
-  const { injectedFaults: _, ...goal } = world.goal;
+  const { injectedFaults: _faults, isInSetup: _isInSetup, ...goal } = world.goal;
   tx.setGoal({
     ...goal,
     objectives,
     constraints,
     unsafeActs: [],
-    beganUnder: simVersion,
     handover: openHandover(world, setup.allowedWeaknesses, setup.plan),
     ...(colleagues === undefined ? {} : { colleagues }),
     ...(delegations === undefined ? {} : { delegations }),

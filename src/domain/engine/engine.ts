@@ -20,7 +20,7 @@ import { validateCommand } from './validate-command.ts';
  * The version of the simulation rules. When a rule changes, increment it and add a migration for older saves
  * to `migrations.ts`.
  */
-export const simVersion = 15;
+export const simVersion = 16;
 
 /** Delivering more events than this at one timestamp is treated as an infinite loop. */
 const MAX_DELIVERIES_PER_TIMESTAMP = 10_000;

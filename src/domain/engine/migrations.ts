@@ -1,4 +1,7 @@
 import type { World } from '../core/world.ts';
+import { listBrokenConstraints } from '../run/conduct/state-constraints.ts';
+import { emptyHandover } from '../run/handover/handover.ts';
+import { inheritUnrecordedWeaknesses, openHandover } from '../run/handover/track-weaknesses.ts';
 import { withNamedServicesInstalled } from '../windows/installed-services.ts';
 import { simVersion } from './engine.ts';
 import { migrateDatabases } from './version-12/databases.ts';
@@ -6,6 +9,8 @@ import { migrateNlb } from './version-12/nlb.ts';
 import { migrateScoring } from './version-12/scoring.ts';
 import { migrateForcedQuorum } from './version-13/forced-quorum.ts';
 import { migrateUpss } from './version-13/ups.ts';
+import { migrateGoal } from './version-16/goal.ts';
+import { migrateProposals } from './version-16/proposals.ts';
 
 /** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
 export type OldWorld = Readonly<Record<string, unknown>>;
@@ -68,23 +73,18 @@ function migrateToVersion12(old: OldWorld): OldWorld {
   return { ...migrateScoring(migrateNlb(migrateDatabases(old as unknown as World))) };
 }
 
-/**
- * Version 13 stores a forced quorum for each node, and a statechart for each UPS. It also has the handover
- * (ADR 0026), but a migrated run has no `handover`, so no weakness counts against it.
- */
+/** Version 13 stores a forced quorum for each node, and a statechart for each UPS. */
 function migrateToVersion13(old: OldWorld): OldWorld {
   return { ...migrateUpss(migrateForcedQuorum(old as unknown as World)) };
 }
 
-/** Version 14 adds only optional fields. */
-const migrateToVersion14: Migration = (old) => old;
+/** Versions 14 and 15 add only optional fields. */
+const keepWorld: Migration = (old) => old;
 
-/**
- * Version 15 adds only optional fields. A migrated run has no `beganUnder` and recorded none of the new
- * safeguards, so the stricter checks do not apply to it. For the same reason, a migrated year gets no change
- * requests, and keeps the proposals that its seed had.
- */
-const migrateToVersion15: Migration = (old) => old;
+/** Version 16 has one set of rules for every run (ADR 0045). */
+function migrateToVersion16(old: OldWorld): OldWorld {
+  return { ...migrateProposals(migrateGoal(old as unknown as World)) };
+}
 
 /** The rules version and migrations of this build. */
 export const currentRulesMigrationPlan: RulesMigrationPlan = {
@@ -94,10 +94,30 @@ export const currentRulesMigrationPlan: RulesMigrationPlan = {
     10: migrateToVersion11,
     11: migrateToVersion12,
     12: migrateToVersion13,
-    13: migrateToVersion14,
-    14: migrateToVersion15,
+    13: keepWorld,
+    14: keepWorld,
+    15: migrateToVersion16,
   },
 };
+
+/**
+ * Records the state in which the current rules find a run, so that they charge nothing that happened before they
+ * applied. It follows the last migration, because it evaluates the world with the current engine.
+ */
+function applyCurrentRules(migrated: World): World {
+  // A run that began before rules version 13 has no handover.
+  const { handover }: Partial<World['goal']> = migrated.goal;
+  const world = { ...migrated, goal: { ...migrated.goal, handover: handover ?? emptyHandover } };
+  if (world.goal.outcome !== 'running') return world;
+  return {
+    ...world,
+    goal: {
+      ...world.goal,
+      handover: handover === undefined ? openHandover(world) : inheritUnrecordedWeaknesses(world),
+      brokenConstraints: listBrokenConstraints(world),
+    },
+  };
+}
 
 /** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */
 export function migrateWorld(
@@ -111,5 +131,5 @@ export function migrateWorld(
     if (step === undefined) return null;
     migrated = { ...step(migrated), simVersion: version + 1 };
   }
-  return migrated as unknown as World;
+  return applyCurrentRules(migrated as unknown as World);
 }

@@ -78,8 +78,6 @@ export interface WorldSetup {
   readonly constraints?: readonly Constraint[];
   /** The kinds of weakness that the task requires, so that they do not count at the handover. */
   readonly allowedWeaknesses?: readonly WeaknessId[];
-  /** Absent from a level that a release up to 1.0.0 compiled. See `isExemptFromProtocol`. */
-  readonly followsProtocol?: true;
   /** The written plan, against which the handover is checked. */
   readonly plan?: NonNullable<Objective['plan']>;
   /** The time that par allows for diagnosing each incident, if it differs from the default. */

@@ -51,10 +51,6 @@ export function startTypeOf(node: ComputerNode, service: ExchangeService): Servi
 export const findResourceService = (resourceType: ResourceTypeName): ExchangeService | undefined =>
   serviceByResourceType[resourceType];
 
-/** Returns the Windows service for a POP3 or IMAP4 resource type, or undefined for any other type. */
-export const findProtocolService = (resourceType: ResourceTypeName): ProtocolService | undefined =>
-  pop3AndImap4Services.find((service) => service === serviceByResourceType[resourceType]);
-
 /** Whether a disabled service prevents resources of this type from coming online on the node (E-23, K-36). */
 export function isResourceServiceDisabled(node: ComputerNode, resourceType: ResourceTypeName): boolean {
   const service = serviceByResourceType[resourceType];

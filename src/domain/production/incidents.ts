@@ -13,7 +13,7 @@ import { listHardwareFailures } from './hardware-failures.ts';
 import { INSPECTION_MS } from './repair-tickets.ts';
 import { selectByRoll, selectEvenly } from './weighted-choice.ts';
 import type { OutsideFailure, YearIncident } from './world.ts';
-import { getYear, isPlannedYear, updateYear } from './year-state.ts';
+import { getYear, updateYear } from './year-state.ts';
 
 /** The time from a predictive failure until the drive fails, unless it has been replaced [SIM]. */
 const DRIVE_WARNING_MS = hours(10 * 24);
@@ -91,9 +91,7 @@ export function failWornDrive(tx: Tx, event: QueuedEvent): void {
 export function failHardware(tx: Tx, roll: number): void {
   const candidates = listHardwareFailures(tx.world);
   const drawn = selectByRoll(candidates, roll);
-  const allowsRepeats = !isPlannedYear(tx.world);
-  const isPossible = (one: FaultOnTarget) =>
-    canOccur(tx.world, one) && (allowsRepeats || isFirstFailure(tx.world, one));
+  const isPossible = (one: FaultOnTarget) => canOccur(tx.world, one) && isFirstFailure(tx.world, one);
   const failure = drawn && isPossible(drawn) ? drawn : selectByRoll(candidates.filter(isPossible), roll);
   beginIncident(tx, failure && { fault: failure.fault, target: failure.target }, { source: 'hardware' });
 }

@@ -1,5 +1,4 @@
 import { z } from 'zod/mini';
-import { hours, type QueuedEvent } from '#kernel';
 import { rejectIf, runChecks } from '../core/checks.ts';
 import type { CommandSpec } from '../core/command-spec.ts';
 import type { Tx } from '../core/tx.ts';
@@ -8,15 +7,8 @@ import { updateShift } from '../run/incident/incident-state.ts';
 import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
 import { answerRequest } from './change-requests.ts';
 import { proposalSpecs } from './event-pool.ts';
-import { beginIncident, listPossibleFaults } from './incidents.ts';
 import { findRequest, hasRequest, type ProposalAnswer } from './request-state.ts';
-import { selectEvenly } from './weighted-choice.ts';
-import { isPlannedYear, updateYear, withItemChanged } from './year-state.ts';
-
-/** The time that a colleague waits for an answer, and after which they make an approved change. */
-export const PROPOSAL_MS = hours(24);
-/** The time until the fault occurs that a good change would have prevented [SIM]. */
-const NEGLECT_MS = hours(14 * 24);
+import { updateYear, withItemChanged } from './year-state.ts';
 
 /** Lists the proposals of the run, oldest first. */
 export const listProposals = ({ year, goal }: World): readonly Proposal[] =>
@@ -83,27 +75,3 @@ export const answerProposal: CommandSpec<AnswerProposal> = {
     else answerRequest(tx, requested, inWindow ? 'window' : approve ? 'now' : 'never');
   },
 };
-
-/** In a year from an earlier release, a colleague proposes a change if it applies to the system. */
-export function propose(tx: Tx, id: ProposalId, roll: number): void {
-  if (listPossibleFaults(tx.world, proposalSpecs[id].fault).length === 0) return;
-  addProposal(tx, id);
-  tx.emit('year.proposed', id, { proposal: id });
-  tx.schedule('year', { type: 'PROPOSAL_DUE', id, roll }, PROPOSAL_MS);
-}
-
-export function closeProposal(tx: Tx, event: QueuedEvent): void {
-  const id = event.id as ProposalId;
-  if (concludeProposal(tx, id))
-    tx.schedule('year', { ...event, type: 'PROPOSAL_FAULT' }, proposalSpecs[id].isGood ? NEGLECT_MS : 0);
-}
-
-export function beginProposalFault(tx: Tx, event: QueuedEvent): void {
-  const proposal = event.id as ProposalId;
-  const { fault, isGood } = proposalSpecs[proposal];
-  const possible = listPossibleFaults(tx.world, fault);
-  // A good change guards against something company-wide. A year without a plan keeps its single target.
-  const strikesAll = isGood && isPlannedYear(tx.world);
-  for (const failure of strikesAll ? possible : [selectEvenly(possible, Number(event.roll))])
-    beginIncident(tx, failure, { source: 'proposal', proposal });
-}

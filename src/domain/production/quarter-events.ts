@@ -1,6 +1,5 @@
 import { hours, minutes, type QueuedEvent, shuffled } from '#kernel';
 import { assertDefined } from '../core/checks.ts';
-import { predatesVersion15 } from '../core/rules-version.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import {
@@ -15,7 +14,6 @@ import { submitRequest } from './change-requests.ts';
 import { announceChange } from './changes.ts';
 import { threatKinds, type YearFaultKind } from './event-kinds.ts';
 import { beginIncident, failHardware, failOutside, listPossibleFaults } from './incidents.ts';
-import { propose } from './proposals.ts';
 import { MAX_ROLL, selectByRoll, selectEvenly } from './weighted-choice.ts';
 import type { OutsideFailure, PlannedEvent, QuarterPlan, Threat, YearRules } from './world.ts';
 import { getYear, updateYear } from './year-state.ts';
@@ -120,23 +118,20 @@ export function scheduleQuarter(tx: Tx): void {
   if (quarter === QUARTERS && rules.finale !== undefined) scheduleFinale(tx, rules.finale);
 }
 
-/** Returns the next item of a pool in the seed's order, so that a year repeats none. */
-function takeFromPool<T>(tx: Tx, pool: readonly T[], source: 'software' | 'proposal'): T | undefined {
-  const taken = getYear(tx.world).taken[source];
-  updateYear(tx, (year) => ({ taken: { ...year.taken, [source]: taken + 1 } }));
-  return shuffled(pool, tx.world.seed, `year:${source}`)[taken];
+/** Returns the next software fault in the seed's order, so that a year repeats none. */
+function takeSoftwareFault(tx: Tx): YearFaultKind | undefined {
+  const { rules, taken } = getYear(tx.world);
+  updateYear(tx, () => ({ taken: { ...taken, software: taken.software + 1 } }));
+  return shuffled(rules.faults, tx.world.seed, 'year:software')[taken.software];
 }
 
 export function beginEvent(tx: Tx, event: QueuedEvent): void {
   const [source, roll] = [event.source as EventSource, Number(event.roll)];
-  const { faults, proposals, outside } = getYear(tx.world).rules;
+  const { outside } = getYear(tx.world).rules;
   if (source === 'hardware') failHardware(tx, roll);
   else if (source === 'software') {
-    const fault = (event.faultKind as YearFaultKind | null | undefined) ?? takeFromPool(tx, faults, source);
+    const fault = (event.faultKind as YearFaultKind | null | undefined) ?? takeSoftwareFault(tx);
     beginIncident(tx, fault && selectEvenly(listPossibleFaults(tx.world, fault), roll), { source });
-  } else if (source === 'proposal' && !predatesVersion15(tx.world)) submitRequest(tx, roll);
-  else if (source === 'proposal') {
-    const id = takeFromPool(tx, proposals, source);
-    if (id !== undefined) propose(tx, id, roll);
-  } else failOutside(tx, assertDefined(outside.find((one) => one.source === source)), roll);
+  } else if (source === 'proposal') submitRequest(tx, roll);
+  else failOutside(tx, assertDefined(outside.find((one) => one.source === source)), roll);
 }

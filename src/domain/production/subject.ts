@@ -6,7 +6,6 @@ import { completeChange, enforceChange, remindOfChange, settleChange } from './c
 import { yearCommands } from './commands.ts';
 import { settleFirmwareUpdate } from './firmware-update.ts';
 import { endOutsideFailure, failWornDrive } from './incidents.ts';
-import { beginProposalFault, closeProposal } from './proposals.ts';
 import { beginEvent } from './quarter-events.ts';
 import { cancelContract, closeReview, turnQuarter, watchOutages } from './quarters.ts';
 import { announceRepairTicket } from './repair-tickets.ts';
@@ -28,8 +27,6 @@ const onYear: Readonly<Record<string, QueuedEventHandler>> = {
   FAULT_ENDS: endOutsideFailure,
   INSPECTION: announceRepairTicket,
   DRIVE_FAILS: failWornDrive,
-  PROPOSAL_DUE: closeProposal,
-  PROPOSAL_FAULT: beginProposalFault,
   REQUEST_EXPIRES: expireRequest,
   REQUEST_REVISED: reviseRequest,
   REQUEST_DUE: enforceNotice,

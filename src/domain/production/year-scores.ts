@@ -88,7 +88,6 @@ export type YearLapse =
 /** Asks what the verdict asks of any other run: whether the work was safe, and whether the job is finished. */
 export function listYearLapses(world: World): readonly YearLapse[] {
   const { money, changes } = getYear(world);
-  // The outcome is decided once, at the end, so a year that an earlier release passed keeps its medal.
   const users = world.goal.outcome === 'lost' && world.now >= YEAR_MS ? countUsersLeftDown(world) : 0;
   const gap = findBackupGap(world);
   return [

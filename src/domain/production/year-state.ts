@@ -17,6 +17,3 @@ export const withItemChanged = <T extends { readonly id: string }>(
   id: string,
   fields: Partial<T>,
 ): readonly T[] => items.map((item) => (item.id === id ? { ...item, ...fields } : item));
-
-/** Whether the author planned the year's events. Any other year must unfold as it did under rules version 13. */
-export const isPlannedYear = (world: World): boolean => getYear(world).rules.quarters !== undefined;

@@ -79,7 +79,7 @@ export function toCurrentEvent<Event extends WindowsEventHeader>(event: Event): 
   const change = changes[`${event.source} ${event.eventId}` as WindowsEventSourceAndId];
   if (change === undefined) return event.source === 'ClusSvc' ? null : event;
   if (change === null) return null;
-  return { ...event, ...change, ...(change.eventId === undefined ? {} : { formerId: event.eventId }) };
+  return { ...event, ...change, ...(change.eventId === undefined ? {} : { idIn2003: event.eventId }) };
 }
 
 /** The sources whose provider name starts with `Microsoft-Windows-`. */

@@ -226,7 +226,7 @@ const catalog = {
   'group.failed': [{ eventId: 1205, ...cluster, ...error, ...onNode }], // V-46
   // Exchange
   'exchange.serviceDied': [{ eventId: 7031, ...controlManager, ...error, ...onNode, status: 1067 }], // V-51
-  'exchange.checkFailed': [{ eventId: 1005, formerId: 1012, ...exchangeCluster, ...error, ...withCause }], // V-74
+  'exchange.checkFailed': [{ eventId: 1005, ...exchangeCluster, ...error, ...withCause }], // V-74
   'exchange.noDirectory': [
     { eventId: 2114, ...dsAccess, ...error, ...onNode, status: 1355 }, // V-85
   ],

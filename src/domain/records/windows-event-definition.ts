@@ -33,15 +33,12 @@ export type EventLogNodeSelector =
 /** The fields that classify a Windows event. */
 export interface WindowsEventHeader {
   readonly eventId: number;
-  /** The ID under which an earlier release logged the event. Levels, scenarios and saves can still use it. */
-  readonly formerId?: number;
+  /** On a current server, the different ID that Windows Server 2003 gives the same event. */
+  readonly idIn2003?: number;
   readonly source: string;
   readonly log: WindowsLogName;
   readonly level: WindowsEventLevel;
 }
-
-export const hasEventId = ({ eventId, formerId }: WindowsEventHeader, id: number): boolean =>
-  id === eventId || id === formerId;
 
 /** Describes a Windows event that is generated from a domain event. */
 export interface WindowsEventDefinition<T extends DomainEventType> extends WindowsEventHeader {

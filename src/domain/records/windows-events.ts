@@ -98,16 +98,16 @@ function toWindowsEvent(
   entry: AnyEntry,
   adapters: AdapterNames,
 ): WindowsEvent {
-  const { eventId, formerId, log, source, level } = entry;
+  const { eventId, idIn2003, log, source, level } = entry;
   const connection = adapters.port.get(String(data.port)) ?? adapters.storagePort.get(String(data.port));
   const params = connection === undefined ? data : { ...data, connection };
   return {
-    id: `${event.id}.${formerId ?? eventId}`,
+    id: `${event.id}.${idIn2003 ?? eventId}`,
     at: event.at,
     log,
     source,
     eventId,
-    ...(formerId === undefined ? {} : { formerId }),
+    ...(idIn2003 === undefined ? {} : { idIn2003 }),
     level,
     type: event.type,
     params,

@@ -30,7 +30,6 @@ export function countUsersDown(
   world: World,
   isExcused: (service: ServiceId, outage: OngoingOutage) => boolean = () => false,
 ): number {
-  if (world.goal.usesEarlierScoring === true) return 0;
   return listServices(world).reduce((sum, { id }) => {
     const outage = world.ledger.open[id];
     return outage === undefined ||
@@ -62,9 +61,9 @@ function beginWrapUp(tx: Tx): void {
 /** Ends the run once recovery has finished. If the trainee has had no wrap-up yet, one opens instead. */
 export function continueClosing(tx: Tx): void {
   const { world } = tx;
-  const { closesBy, wrapUpFrom, usesEarlierScoring } = world.goal;
+  const { closesBy, wrapUpFrom } = world.goal;
   if (closesBy === null) return;
-  if (usesEarlierScoring !== true && world.now < closesBy && isSettling(world))
+  if (world.now < closesBy && isSettling(world))
     tx.schedule('goal', { type: 'CONTINUE_CLOSING' }, CLOSING_POLL_MS);
   else if (wrapUpFrom === null) beginWrapUp(tx);
   else endRun(tx, countUsersDown(world) === 0 ? 'won' : 'lost');

@@ -44,14 +44,12 @@ export interface Goal {
   readonly unsafeActs: readonly UnsafeAct[];
   /** The constraints that the current state breaks, by their position in `constraints`. */
   readonly brokenConstraints?: readonly number[];
-  /** The rules version under which the run began. Absent if that was version 14 or earlier. */
-  readonly beganUnder?: number;
-  /** Present if the level was compiled by a release up to 1.0.0. See `isExemptFromProtocol`. */
-  readonly hasEarlierLevel?: true;
-  /** Present if the run began in an earlier release, whose medals depended on downtime and causes alone. */
-  readonly usesEarlierScoring?: true;
-  /** Absent if the run began under rules version 12 or earlier, so that the handover does not apply to it. */
-  readonly handover?: Handover;
+  /**
+   * Present while a level's setup steps run. They describe a starting state, so the refusals that only order an
+   * administrator's steps ([MS-CMRP]) do not apply to them, and a group without an eligible node stays where it is.
+   */
+  readonly isInSetup?: true;
+  readonly handover: Handover;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueAction[];
   /** The work that the trainee can hand to a colleague. Absent if the level offers none. */

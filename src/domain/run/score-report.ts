@@ -107,7 +107,7 @@ export interface ScoreReport {
   /** The sum of the pars of both downtime accounts, in user-ms. Null if unknown. */
   readonly floorUserMs: number | null;
   readonly medal: Medal;
-  /** Absent while the run is in progress, and if it began in a release that scored differently. */
+  /** Absent while the run is in progress, and in a stored report from before rules version 12. */
   readonly assessment?: Assessment;
   /** The IDs of the required causes that were not fixed, which rule out gold. Present only in a case. */
   readonly unfixedCauses?: readonly string[];

@@ -55,7 +55,7 @@ export const isUndone = ({ lapse, despite = [] }: Pick<Objective, 'lapse' | 'des
 function passLapseToFault(world: World, { predicate, lapse }: Objective): Cause | null {
   if (predicate.kind !== 'redundancyRestored' || lapse === null || !isTraineeCause(lapse)) return lapse;
   const isOrigin = (cause: Cause) => isTraineeCause(cause) && cause.seq === lapse.seq;
-  const damage = world.goal.handover?.origins.filter(({ cause }) => isOrigin(cause)) ?? [];
+  const damage = world.goal.handover.origins.filter(({ cause }) => isOrigin(cause));
   if (damage.length === 0) return lapse;
   const latest = world.events.findLast(
     (event) =>

@@ -50,7 +50,6 @@ export function compileChallenge(level: LevelFile, challenge: ChallengeFile): Ch
     })),
     sheet: { ...emptyDesignSheet, virtualServers },
     catalog: compileCatalog(level, challenge),
-    buildsInRackOrder: true,
   };
 }
 

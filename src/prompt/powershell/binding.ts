@@ -39,11 +39,7 @@ const inputParameter: ParameterSpec = { name: 'InputObject', type: 'any' };
 
 /** Lists the parameters that a cmdlet has without declaring them. */
 const listImplicitParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] => [
-  ...(cmdlet.confirmation
-    ? riskParameters
-    : 'change' in cmdlet
-      ? [{ ...confirmParameter, legacy: 'parameter' as const }]
-      : []),
+  ...(cmdlet.confirmation ? riskParameters : []),
   ...(cmdlet.inputs === undefined || cmdlet.parameters.some(({ name }) => name === 'InputObject')
     ? []
     : [inputParameter]),
@@ -51,8 +47,10 @@ const listImplicitParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] =>
 ];
 
 /** Lists the parameters that help and Tab offer. */
-export const listParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] =>
-  [...cmdlet.parameters, ...listImplicitParameters(cmdlet)].filter(({ legacy }) => legacy !== 'parameter');
+export const listParameters = (cmdlet: CmdletSpec): readonly ParameterSpec[] => [
+  ...cmdlet.parameters,
+  ...listImplicitParameters(cmdlet),
+];
 
 /** Resolves a parameter's name, an alias, or a unique prefix of either. Common parameters come last. */
 export function resolveParameter<P extends Parameter>(
@@ -121,14 +119,14 @@ export function matchCmdletArguments(cmdlet: CmdletSpec, args: readonly Argument
 }
 
 /** Converts a parameter's value to text, and returns choices in their declared spelling. */
-function toTexts({ name, type, choices, legacy }: ParameterSpec, value: Value): readonly string[] {
+function toTexts({ name, type, choices }: ParameterSpec, value: Value): readonly string[] {
   if (type === 'any' || type === 'switch') return [];
   const texts = toList(value).map((item) => toText(type === 'number' ? toNumber(item) : item, true));
   // An empty variable must not turn into "all objects" or "the local node".
   if (texts.length === 0 || toList(value).includes(null)) throw createError('missingValue', { name });
   if (name === 'Name' && texts.some((text) => hasPrefix(text, 'CN=')))
     throw createFatalError('distinguishedName');
-  if (texts.length > 1 && type !== 'list' && legacy !== 'list') throw createError('singleValue', { name });
+  if (texts.length > 1 && type !== 'list') throw createError('singleValue', { name });
   if (choices === undefined) return texts;
   return texts.map((text) => {
     const choice = choices.find((each) => sameName(each, text));

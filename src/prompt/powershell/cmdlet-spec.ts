@@ -25,8 +25,6 @@ export interface ParameterSpec {
   readonly choices?: readonly string[];
   /** The values that Tab offers. */
   readonly suggest?: (world: World) => readonly string[];
-  /** Something that the real cmdlet rejects, but an earlier release accepted. Help and Tab do not show it. */
-  readonly legacy?: 'parameter' | 'list';
 }
 
 /** The values of the given parameters as text. A switch has none, and is absent if it is false. */

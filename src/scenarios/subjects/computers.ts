@@ -4,7 +4,6 @@ import {
   computerLoad,
   deviceOperatingStatus,
   findNodeByName,
-  hasEventId,
   listWindowsEvents,
   quorumKind,
   rows,
@@ -142,8 +141,7 @@ export const computerExpectations = {
   }),
   /**
    * An event with this ID was logged `on` a computer, by default on any. `about` must match one of its
-   * parameters, and `count` is the exact number of matches. `since` defaults to `lastFault`. If a
-   * release has corrected an event's ID, the former ID still matches.
+   * parameters, and `count` is the exact number of matches. `since` defaults to `lastFault`.
    *
    * A misspelled `source` or `about` matches no event. Before you rely on `count: 0` or `never`, try the same
    * filter in a scenario that logs the event.
@@ -168,7 +166,7 @@ export const computerExpectations = {
       const listSubjects = ({ params }: WindowsEvent) =>
         Object.values(quorumKind(world) === 'dynamic' ? { ...params, on: null } : params);
       const matches = (entry: WindowsEvent): boolean =>
-        hasEventId(entry, id) &&
+        entry.eventId === id &&
         entry.at >= baseline[since] &&
         (source === undefined || sameName(entry.source, source)) &&
         (log === undefined || entry.log === log) &&

@@ -14,7 +14,6 @@ import { yieldIfBusy } from '../event-loop.ts';
 import type { ClassDraft } from '../new-class.ts';
 import { newId } from '../secrets.ts';
 import { toJson } from '../store/json.ts';
-import { listMistakes } from '../verifier/run-verifier.ts';
 import { readOrReject, requireValid } from './archive-records.ts';
 import type { LegacyTarget } from './legacy-target.ts';
 
@@ -106,7 +105,6 @@ function toResult({ attempt, run, hints, endedAt, result }: LegacyAttempt): Atte
     faults: run.entries.filter(
       ({ actor, command }) => actor === 'instructor' && command.type === 'injectFault',
     ).length,
-    ...(report !== null && { mistakes: listMistakes(report) }),
     attempt,
     simVersion: run.simVersion,
     hints,

@@ -15,7 +15,6 @@ import type { ServerServices } from '../services.ts';
 import { isAwaitedByTeam } from '../team/team-seats.ts';
 import { castVote, findBallot } from '../votes/ballots.ts';
 import { buildClassFindings } from './class-findings.ts';
-import { buildCourseReview } from './course-review.ts';
 import { exportPlan } from './export-plan.ts';
 import { buildCourseProgress, buildGradebook } from './gradebook.ts';
 import { describeQuizContent } from './quiz.ts';
@@ -56,10 +55,6 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
     if (found === null) throw new HttpError(404, 'noClass');
     return buildClassFindings(services, found);
   });
-
-  addRoute(app, courseRoutes.getReview, async ({ params }) =>
-    buildCourseReview(services, await courses.get(params.id)),
-  );
 
   addRoute(app, courseRoutes.getTestResults, async ({ params }) =>
     readTestResults(services, await courses.get(params.id)),

@@ -2,7 +2,8 @@ import type { LogEntry, VerificationFailure } from '#classroom';
 import { CLOSING_MS, WRAP_UP_MS } from '#domain/selectors';
 import type { GradableRunReport, LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
-import { closeOpenIncident, FIRST_RECORDED_RULES_VERSION, getExamReport } from '#session';
+import { closeAsItStands } from '#released';
+import { FIRST_RECORDED_RULES_VERSION, getExamReport } from '#session';
 import { verifyFromStart } from './verify-run.ts';
 
 /** The result of replaying an exam lab: its save and report, or the reason that verification failed. */
@@ -32,6 +33,6 @@ export async function replayExamLab(
   );
   if (doubt !== null) return { ok: false, doubt };
   // A candidate who met the objectives has completed the lab, whether or not they closed the incident.
-  closeOpenIncident(follower.session);
-  return { ok: true, save: follower.session.save(), report: getExamReport(follower.session) };
+  const { session } = await closeAsItStands(follower.session);
+  return { ok: true, save: session.save(), report: getExamReport(session) };
 }

@@ -1,10 +1,4 @@
-import {
-  type AttemptMistake,
-  type AttemptResult,
-  getDeskProgress,
-  type InjectableFault,
-  type LogReplayer,
-} from '#classroom';
+import { type AttemptResult, getDeskProgress, type InjectableFault, type LogReplayer } from '#classroom';
 import {
   type Design,
   type DesignScores,
@@ -17,6 +11,7 @@ import { canTraineeRepair, listTechnicianCallOptions } from '#domain/selectors';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import { closeAsItStands } from '#released';
 import {
   createSession,
   fullLog,
@@ -27,7 +22,6 @@ import {
   listScopedFaults,
   type RecordedRun,
   rememberDesignScores,
-  reportAsItStands,
   type Session,
 } from '#session';
 import { precomputeInitialWorld } from './setup-scheduler.ts';
@@ -48,8 +42,7 @@ export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
   readonly scored?: { readonly design: Design; readonly scores: DesignScores } | undefined;
 }
 
-export interface VerificationSummary
-  extends Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults' | 'mistakes'> {
+export interface VerificationSummary extends Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults'> {
   /** The best tested design in an unfinished challenge. */
   readonly tested?: Design;
   /** Present if the result depends on this design's scores. The summary is then empty. */
@@ -92,13 +85,11 @@ export class RunVerifier {
     if (incomplete !== null) return incomplete;
     const summary = summarize(verification);
     if (verification.doubt !== null) return summary;
-    const report = reportAsItStands(verification.follower.session);
+    const { report } = await closeAsItStands(verification.follower.session);
     const { design } = report;
     return {
       ...summary,
       score: toScore(report),
-      // The trainee has not submitted a diagnosis.
-      mistakes: listMistakes(report).filter(({ kind }) => kind !== 'wrongDiagnosis'),
       ...(design && summary.row && { row: { ...summary.row, design } }),
     };
   }
@@ -200,36 +191,5 @@ function summarize({ follower, doubt }: VerificationOutcome): VerificationSummar
     faults: fullLog(session).filter(
       ({ actor, command }) => actor === 'instructor' && command.type === 'injectFault',
     ).length,
-    ...(doubt === null && report.outcome !== 'running' ? { mistakes: listMistakes(report) } : {}),
   };
-}
-
-export function listMistakes({
-  objectives,
-  unfixedCauses = [],
-  diagnosis,
-  causes,
-  dataLoss,
-  medal,
-  assessment,
-}: ScoreReport): readonly AttemptMistake[] {
-  const when = (isMade: boolean, kind: AttemptMistake['kind']) => (isMade ? [{ kind, id: '' }] : []);
-  // Later objectives often depend on the first one that was missed.
-  const unmet = objectives.filter(({ metAtMs }) => metAtMs === null).slice(0, 1);
-  const undone = assessment?.undoneObjectives ?? [];
-  // A run from an earlier release has no assessment, so any interruption counts.
-  const hasOwnOutage =
-    assessment === undefined
-      ? causes.some(({ kind }) => kind === 'ownAction')
-      : (assessment.downtime?.avoidable.length ?? 0) > 0;
-  return [
-    ...[...unmet.map(({ id }) => id), ...undone].map((id) => ({ kind: 'unmetObjective', id }) as const),
-    ...unfixedCauses.map((id) => ({ kind: 'unfixedCause', id }) as const),
-    ...when(diagnosis !== undefined && diagnosis.grade !== 'correct', 'wrongDiagnosis'),
-    ...when(medal !== 'gold' && hasOwnOutage, 'ownOutage'),
-    ...when((assessment?.unsafeActs.length ?? 0) > 0, 'unsafeAct'),
-    ...when(assessment?.weaknesses !== undefined, 'weakness'),
-    ...when(unmet.length === 0 && (assessment?.usersDown ?? 0) > 0, 'usersDown'),
-    ...when(dataLoss, 'dataLoss'),
-  ];
 }

@@ -1,7 +1,7 @@
 import { type InstructorCommand, LogReplayer, type VerificationFailure } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { replayEarlierRuleSegments } from '#released';
+import { replayEarlierRuleSegments, withArchivedPar } from '#released';
 import { listRunSegments, type RecordedRun } from '#session';
 import { precomputeInitialWorld } from './setup-scheduler.ts';
 
@@ -21,13 +21,12 @@ export const UNSUPPORTED_RULES_FAILURE: VerificationFailure = { seq: null, why: 
 
 /** Verifies a run from its start. The returned replayer can then continue with later entries. */
 export async function verifyFromStart(
-  { level, seed, orders, oldestRules }: ExpectedRunParameters,
+  { level: stored, seed, orders, oldestRules }: ExpectedRunParameters,
   run: RecordedRun,
 ): Promise<VerificationOutcome> {
-  if (listRunSegments(run).some((segment) => segment.simVersion < oldestRules))
-    return { follower: null, doubt: UNSUPPORTED_RULES_FAILURE };
-  if (listRunSegments(run)[0]?.simVersion === simVersion) await precomputeInitialWorld(level, seed);
-  const started = await replayEarlierRuleSegments(level, seed, run);
+  if (listRunSegments(run)[0]?.simVersion === simVersion) await precomputeInitialWorld(stored, seed);
+  const level = run.simVersion === simVersion ? await withArchivedPar(stored, seed, oldestRules) : stored;
+  const started = await replayEarlierRuleSegments(level, seed, run, oldestRules);
   if (!started.ok) return { follower: null, doubt: started.error };
   // Skip a hash from earlier rules, because the engine for those rules has just checked it.
   const hash = run.simVersion === simVersion ? run.hash : null;

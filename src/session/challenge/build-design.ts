@@ -169,7 +169,7 @@ export function buildDesign(
   if (sheetProblems.length > 0) return err(sheetProblems);
   const changes = parseConsoleChanges(design.sheet);
   if (!changes.ok) return err([changes.error]);
-  const order = getBuildOrder(challenge.setup, design, parts);
+  const order = getBuildOrder(design, parts);
   const setup = purpose.adaptSetup(createSetup(challenge.setup, design, parts, order));
   const assembled = assemble(setup, design, parts);
   if (!assembled.ok) return assembled;

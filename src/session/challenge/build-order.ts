@@ -1,5 +1,5 @@
-import type { Design, WorldSetup } from '#domain';
-import { type DesignParts, getChallengeRules, listExchangeNodes } from './design-parts.ts';
+import type { Design } from '#domain';
+import { type DesignParts, listExchangeNodes } from './design-parts.ts';
 
 /** The order in which a design's cluster is built. It decides who owns the quorum and when health checks run. */
 export interface BuildOrder {
@@ -15,10 +15,8 @@ export const listNodesByAddress = (design: Design, parts: DesignParts): readonly
 ];
 
 /** Follows the positions in the racks, so that the order of rows and purchases cannot affect a score. */
-export function getBuildOrder(setup: WorldSetup, design: Design, parts: DesignParts): BuildOrder {
+export function getBuildOrder(design: Design, parts: DesignParts): BuildOrder {
   const active = design.sheet.virtualServers.map(({ activeNode }) => activeNode);
-  if (getChallengeRules({ setup }).buildsInRackOrder !== true)
-    return { nodes: listNodesByAddress(design, parts), rows: [...active.keys()] };
   const nodes = parts.all
     .filter(({ name }) => parts.nodes.includes(name))
     .toSorted((a, b) => Number(a.rack > b.rack) - Number(a.rack < b.rack) || b.unit - a.unit)

@@ -8,7 +8,6 @@ import {
   type ScoreReport,
   type World,
 } from '#domain';
-import { beganBeforeHandover } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getChallengeRules } from './design-parts.ts';
@@ -92,10 +91,7 @@ export function scoreChallenge(level: CompiledLevel, world: World): ScoreReport 
   const report = buildScoreReport(world, { horizonMs: level.horizonMs, floorUserMs: null });
   const submitted = world.goal.challenge?.submitted ?? null;
   if (submitted === null) return report;
-  const scores = getDesignScores(level, submitted);
-  const { weaknesses: _weaknesses, ...figures } = scores;
-  // A run that began before the handover existed is judged by cost and downtime alone.
-  const design = beganBeforeHandover(world) ? figures : scores;
+  const design = getDesignScores(level, submitted);
   const medal = awardDesignMedal(getChallengeRules(level), design);
   if (medal !== 'none') return { ...report, design, medal };
   const objectives = report.objectives.map((objective) => ({ ...objective, metAtMs: null }));

@@ -1,5 +1,4 @@
 import { lostUserMs } from '#domain/selectors';
-import { exhaust } from '#kernel';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualList, ExistingWeakness } from './counterfactual-types.ts';
 import { USER_MINUTE } from './counterfactual-types.ts';
@@ -57,11 +56,6 @@ export function* computeCounterfactualsStepwise(
     ...significant,
     { weakness: 'all', subject: '', since, outage, lostUserMinutes: lost, without, parts },
   ];
-}
-
-/** Runs {@link computeCounterfactualsStepwise} to completion. */
-export function computeCounterfactuals(session: Session): CounterfactualList {
-  return exhaust(computeCounterfactualsStepwise(session));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { advanceWorldTo, type OngoingOutage, type World } from '#domain';
+import { advanceWorldTo, emptyHandover, type OngoingOutage, type World } from '#domain';
 
 /** The queue recipients that belong to the run: its deadline, planned faults, technicians and colleagues. */
 const runRecipients: ReadonlySet<string> = new Set(['goal', 'faults', 'colleagues', 'delegations', 'year']);
@@ -28,6 +28,7 @@ export function forkForFailureTest(world: World): World {
       closesBy: null,
       constraints: [],
       unsafeActs: [],
+      handover: emptyHandover,
     },
     ledger: {
       entries: [],

@@ -16,7 +16,7 @@ import {
 import { minutes } from '#kernel';
 import { needsOnlyTime } from '../pace/automatic-pace.ts';
 import { listDamage } from '../repairs/problems.ts';
-import { moveQuorumTo } from '../repairs/quorum-repairs.ts';
+import { moveQuorumTo, selectQuorum } from '../repairs/quorum-repairs.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import { adaptCommand } from './adapt-command.ts';
 import { listMetObjectives } from './milestones.ts';
@@ -213,7 +213,7 @@ class RoutePlayer {
     }
   }
 
-  /** Unplugs a cable that is in the way of a step, reverts a dynamic disk, or turns off a device that must be off. */
+  /** Removes what is in the way of a step: a cable, a dynamic disk, the quorum disk's dependents or a running device. */
   private prepare(step: RunStep): void {
     const { trial } = this;
     const next = resolveStep(trial.world, step);
@@ -227,6 +227,8 @@ class RoutePlayer {
     if (next.type === 'formatVolume')
       for (const problem of listDamage(trial.world, ['diskDynamic'])) tryRepair(trial, problem);
     const verdict = trial.query(next);
+    if (!verdict.ok && verdict.reason === 'quorum.hasDependents' && next.type === 'setQuorum')
+      trial.run(selectQuorum(trial.world, next.resource), toPurpose(step));
     if (verdict.ok || verdict.reason !== 'device.stillOn') return;
     trial.waitForRest('cluster');
     trial.give({ type: 'pressPowerButton', device: String(verdict.params['device']) }, purpose);

@@ -79,7 +79,7 @@ const addClusterDisk: Repair = (world, read) => {
   );
 };
 
-const listPlan = ({ goal }: World) => [goal.handover, ...goal.objectives].flatMap((one) => one?.plan ?? []);
+const listPlan = ({ goal }: World) => [goal.handover, ...goal.objectives].flatMap((one) => one.plan ?? []);
 
 const findPlannedNlb = (world: World) => listPlan(world).find((setting) => setting.kind === 'nlbCluster');
 

@@ -20,7 +20,7 @@ function recreate(world: World, { name, resourceType, dependsOn }: Resource): Co
 }
 
 /** A resource with dependents cannot become the quorum (CM-68), so MSDTC is deleted and then created again. */
-function selectQuorum(world: World, resource: string): Procedure {
+export function selectQuorum(world: World, resource: string): Procedure {
   const coordinators = listDirectDependents(world, findResourceByName(world, resource)?.id ?? 'res:').filter(
     ({ resourceType }) => resourceType === 'Distributed Transaction Coordinator',
   );

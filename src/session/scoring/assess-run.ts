@@ -1,4 +1,4 @@
-import { type Assessment, listOwnOutages, listUnsafeActs, medalMargins, type UnsafeAct } from '#domain';
+import { type Assessment, listUnsafeActs, medalMargins, type UnsafeAct } from '#domain';
 import { countUsersDown, listUndoneObjectiveIds, lostUserMs } from '#domain/selectors';
 import { ms } from '#kernel';
 import { findLogEntry } from '../recorded-run.ts';
@@ -49,7 +49,6 @@ export function assessConduct(session: Session): Conduct {
   const { world } = session.frame();
   const reference = getReferenceRun(session);
   const own = settleMostGenerously(session, reference);
-  if (world.goal.usesEarlierScoring === true) return { own, unsafeActs: [] };
   // The level asks for any act that its reference solution also performs.
   const acts = subtract(
     listUnsafeActs(world),
@@ -99,26 +98,4 @@ export function assessRun(session: Session): Assessment {
     undoneObjectives: listUndoneObjectiveIds(world).filter((id) => !reference?.undoneObjectives.includes(id)),
     ...(weaknesses.length === 0 ? {} : { weaknesses }),
   };
-}
-
-/**
- * Returns par for a run that began in an earlier release. It is at least what that release allowed: its own
- * par, plus two failovers for each service, however they were started.
- */
-export function getParUnderEarlierRules(session: Session): number | null {
-  const reference = getReferenceRun(session);
-  const original = session.base?.criteria?.floorUserMs ?? null;
-  if (reference === null) return original;
-  const failovers = listOwnOutages(session.frame().world).filter(
-    ({ failover }) => failover?.isClean === true,
-  );
-  const covered = [...new Set(failovers.map(({ evs }) => evs))].flatMap((evs) => {
-    const planned = reference.ownOutages.filter(
-      (one) => one.evs === evs && one.failover !== undefined,
-    ).length;
-    return failovers.filter((one) => one.evs === evs).slice(planned, planned + 2);
-  });
-  const tests = sumLoss(covered);
-  const adjustment = getParAdjustment(session, reference, Number.POSITIVE_INFINITY);
-  return Math.max(original ?? 0, reference.lostUserMs) + tests + adjustment;
 }

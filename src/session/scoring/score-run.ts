@@ -4,7 +4,7 @@ import { getLevelActivity, type LevelActivity } from '../activities.ts';
 import { scoreChallenge } from '../challenge/score-design.ts';
 import type { Session } from '../session-types.ts';
 import { scoreYear } from '../year/score-year.ts';
-import { assessRun, getParUnderEarlierRules } from './assess-run.ts';
+import { assessRun } from './assess-run.ts';
 import { hasLostData } from './handover.ts';
 
 const sumPar = ({ downtime }: Assessment): number | null =>
@@ -16,13 +16,11 @@ export const getParSoFar = (session: Session): number | null => sumPar(assessRun
 /** Par requires further simulation, so it is computed only after the run has ended. */
 function scoreDowntime(session: Session): ScoreReport {
   const { world } = session.frame();
-  const { horizonMs } = session.level;
+  const { horizonMs, archivedParUserMs } = session.level;
   if (world.goal.outcome === 'running') return buildScoreReport(world, { horizonMs, floorUserMs: null });
   const { margins, floorUserMs: originalPar = null } = session.base?.criteria ?? {};
-  if (world.goal.usesEarlierScoring === true)
-    return buildScoreReport(world, { horizonMs, floorUserMs: getParUnderEarlierRules(session), margins });
   const assessment = assessRun(session);
-  const par = sumPar(assessment);
+  const par = sumPar(assessment) ?? archivedParUserMs ?? null;
   // A migrated run gets the higher par, because its outage could have occurred under either rules version.
   const floorUserMs = originalPar === null ? par : Math.max(originalPar, par ?? 0);
   return buildScoreReport(world, {

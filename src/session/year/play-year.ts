@@ -5,7 +5,6 @@ import {
   findOpenChange,
   getYear,
   type IncidentStatus,
-  isPlannedYear,
   listAnnouncedThreats,
   listYearIncidents,
   toAnswerCommand,
@@ -90,8 +89,7 @@ class Shift {
         this.done.add(task.key);
         this.run(task.start(this.world));
         this.run(restoreService(this.world));
-        // Only a planned year takes a node away for hours.
-        if (isPlannedYear(this.world)) this.run(failBack(this.world));
+        this.run(failBack(this.world));
       } else this.advance(Math.min(untilMs, task?.dueAt ?? untilMs));
     }
   }

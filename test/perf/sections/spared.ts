@@ -1,6 +1,7 @@
-import { minutes } from '#kernel';
-import { computeCounterfactuals, createSession, findMistakes } from '#session';
+import { exhaust, minutes } from '#kernel';
+import { createSession, findMistakes } from '#session';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
+import { computeCounterfactualsStepwise } from '../../../src/session/counterfactual/compute-counterfactuals.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection } from '../measure.ts';
 
@@ -23,7 +24,7 @@ export const debriefAnalysisBenchmark: BenchSection = {
     session.advanceTo(minutes(90));
     let found = 0;
     const cost = measureCost(() => () => {
-      const all = computeCounterfactuals(session).at(-1);
+      const all = exhaust(computeCounterfactualsStepwise(session)).at(-1);
       found = all?.weakness === 'all' ? all.parts.length : 0;
     });
     const careless = createSession({ level: level.value, seed: 1 });

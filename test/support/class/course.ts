@@ -5,7 +5,6 @@ import type {
   ClassFindings,
   ClassRecord,
   CourseProgress,
-  CourseReview,
   Gradebook,
   PlannedActivity,
   ProposedChange,
@@ -51,10 +50,6 @@ export class CourseClient {
 
   impact(change: ProposedChange): Promise<ChangeImpact> {
     return this.instructor.request('POST', `trainer/classes/${this.record.id}/impact`, change);
-  }
-
-  review(): Promise<CourseReview> {
-    return this.instructor.request('GET', `${this.path}/review`);
   }
 
   /** Waits until every run has been analyzed. */

@@ -5,7 +5,6 @@ import {
   faultSpecs,
   listInjectableFaults,
   listInvariantViolations,
-  listWindowsEvents,
   type World,
 } from '#domain';
 import {
@@ -14,6 +13,7 @@ import {
   getHostName,
   isNicReachableByUsers,
   listClusterNodes,
+  listWindowsEvents,
   nodeState,
   resourceState,
   rows,

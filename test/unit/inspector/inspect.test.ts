@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure, getClusterSnapshot, type Selection } from '#cluster-view';
-import { type Command, chartStatePath, findNodeByName, rows, type World } from '#domain';
+import type { Command, World } from '#domain';
+import { chartStatePath, findNodeByName, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import {

@@ -149,11 +149,6 @@ it('three planted mistakes head the list of a class of 30, and an erased trainee
       participants: 30,
     },
   ]);
-  expect((await course.review()).findings).toContainEqual({
-    activity: course.activities[0],
-    id: 'unsafe.powerCut',
-    trainees: 7,
-  });
   expect((await course.findings(course.activities[0])).labs).toEqual(findings.labs);
   // The four gold runs need no analysis, and no run is analyzed twice.
   expect(verifier.analyses).toBe(26);

@@ -6,7 +6,6 @@ import { deleteExpiredClasses } from '../../../src/server/retention.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
-import { DeskClient } from '../../support/class/desk-client.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import {
   InProcessVerifier,
@@ -245,29 +244,6 @@ describe('quizzes and exams', () => {
     expect(rows.find(({ name }) => name === 'Anna')?.cells[0]).toMatchObject({
       exam: { points, isPassed: false },
       percent: points / 10,
-    });
-    await server.trainer.unlock(course.record.id);
-    const idle = await DeskClient.open(
-      server.url,
-      (await (await join('Cleo')).enter(course.activities[1])).token,
-    );
-    idle.simulateActivity(1000);
-    await expect.poll(() => server.store.state(idle.seat.id)).not.toBeNull();
-    idle.close();
-    const { topics, mistakes } = await course.review();
-    expect(topics).toMatchObject([
-      { id: '70-284.protocols', percent: 0, answers: 3 },
-      { id: '70-284.storage', percent: 100, answers: 3 },
-    ]);
-    expect(mistakes.map(({ kind, trainees, participants }) => [kind, trainees, participants])).toEqual(
-      expect.arrayContaining([
-        ['unmetObjective', 1, 3],
-        ['unfinished', 1, 3],
-      ]),
-    );
-    expect(mistakes.find(({ kind }) => kind === 'unmetObjective')?.titles).toEqual({
-      en: 'Restore redundancy',
-      de: 'Redundanz wiederherstellen',
     });
   });
 

@@ -218,8 +218,6 @@ describe('with a limit of one attempt', () => {
       percent: PARTIAL_CREDIT,
       attempts: [{ ending: 'restarted' }, { ungraded: 'attemptLimit' }],
     });
-    const mistakes = (await course.review()).mistakes.map(({ kind }) => kind);
-    expect(mistakes).toContain('unmetObjective');
     await adjust(CASE, { extraAttempts: 1 });
     expect(await gradeOf()).toBe(100);
     const readSeed = async (attempt: number) =>

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { LabResults } from '#api';
-import { type ActivityUpdate, type AttemptResult, type ProposedChange, withTimelyReport } from '#classroom';
+import type { ActivityUpdate, ProposedChange } from '#classroom';
 import { DAY_MS } from '#kernel';
 import { reportAsItStands } from '#session';
 import { describeClosedDesk, findPassedCutoff } from '../../../src/app/classroom/instructor/closed-desk.ts';
@@ -244,18 +244,5 @@ describe('the grace period for a report', () => {
       percent: 89.5,
       attempts: [{ score: { medal, diagnosis: 30 }, laterPoints: 100 }],
     });
-  });
-
-  it('does not apply to a run that an earlier release cut off', async () => {
-    const client = await openCase();
-    await playUntil(client, 'wrapUp');
-    await course.setState(CASE, 'closed');
-    await finish(client);
-    client.close();
-    const [later] = (await rowOf()).cells[CASE]?.attempts ?? [];
-    const cutOff = (simVersion: number) =>
-      ({ ...later, simVersion, ending: 'unfinished', row: { isWrappingUp: true } }) as AttemptResult;
-    const endings = [13, 14].map((version) => withTimelyReport(cutOff(version), later, Date.now()).ending);
-    expect(endings).toEqual(['unfinished', undefined]);
   });
 });

@@ -4,7 +4,6 @@ import { ms } from '#kernel';
 import { ClassStore, openSqlite } from '#server';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
-import { nameSubject } from '../../../src/server/course/course-review.ts';
 import { ClassOverviewService } from '../../../src/server/overview.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
@@ -66,10 +65,4 @@ it('a desk fails verification if its hash does not match its log', async () => {
   desk = deskAt(310_000, 60_000);
   overrides = { hash: '0123456789abcdef' };
   expect(await overview.desks('c')).toMatchObject([{ doubt: { why: 'hash' } }]);
-});
-
-it('a course review names an objective without its placeholders', () => {
-  const text = getBuiltInLevel('03-one-road-too-few').texts['en'] ?? expect.fail();
-  const names = Object.keys(text.objectives).map((id) => nameSubject({ kind: 'unmetObjective', id }, text));
-  expect(names).toContain('Survive the failure of the active node');
 });

@@ -27,7 +27,7 @@ import { listStoryLines } from '../../../src/app/year/story-text.ts';
 import { getYearProgress } from '../../../src/classroom/year-progress.ts';
 import { getClues } from '../../../src/session/help/clues.ts';
 import { startPacedRun } from '../../support/paced-run.ts';
-import { startAtRequest, startEarlierYear, startYear } from '../../support/years.ts';
+import { startAtRequest, startYear } from '../../support/years.ts';
 
 beforeAll(async () => {
   await initI18n('en');
@@ -107,16 +107,13 @@ describe('the answer to a change request', () => {
     expect(listFaults(session)).toEqual([]);
   });
 
-  it('cannot defer a refusal or an earlier release’s proposal, or roll back an unmade change', () => {
+  it('cannot defer a refusal or roll back an unmade change', () => {
     const deferral = { type: 'answerProposal', proposal: 'usbDisk', inWindow: true } as const;
     const session = startAtRequest('usbDisk', 'routine');
     expect(session.query({ ...deferral, approve: false })).toMatchObject({ reason: 'year.notDeferrable' });
     expect(session.query({ type: 'rollBackChange', proposal: 'usbDisk' })).toMatchObject({
       reason: 'year.noRollback',
     });
-    const earlier = startEarlierYear(1, { proposals: ['usbDisk'] });
-    while (getYear(worldOf(earlier)).proposals.length === 0) wait(earlier, hours(12));
-    expect(earlier.query({ ...deferral, approve: true })).toMatchObject({ reason: 'year.notDeferrable' });
   });
 
   it('is named by the finding about its downtime, unless it was the best one', () => {

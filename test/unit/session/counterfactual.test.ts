@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, WeaknessId } from '#domain';
-import { ms } from '#kernel';
+import { exhaust, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { computeCounterfactuals, createSession, runScript, type Session } from '#session';
+import { createSession, runScript, type Session } from '#session';
+import { computeCounterfactualsStepwise } from '../../../src/session/counterfactual/compute-counterfactuals.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const baseLevel = getBuiltInLevel('06-somebody-elses-cluster');
@@ -155,7 +156,7 @@ describe('counterfactual analysis', () => {
     'identifies $weakness on $subject and predicts the downtime of a run in which it was fixed',
     (testCase) => {
       const session = run(testCase, false);
-      const [first] = computeCounterfactuals(session);
+      const [first] = exhaust(computeCounterfactualsStepwise(session));
       expect(first).toMatchObject({ weakness: testCase.weakness, subject: testCase.subject });
       expect(first?.lostUserMinutes).toBe(userMinutes(session));
       expect(first?.without).toBeCloseTo(userMinutes(run(testCase, true)), 3);
@@ -170,6 +171,9 @@ describe('counterfactual analysis', () => {
     session.advanceTo(ms(80_000));
     session.submit({ type: 'connectCable', cableKind: 'power', from: 'ARRAY1/psu1', to: 'PDU-A/out3' });
     runScript(session, session.level.reference, 3 * HOUR);
-    expect(computeCounterfactuals(session)[0]).toMatchObject({ subject: 'ARRAY1', without: 0 });
+    expect(exhaust(computeCounterfactualsStepwise(session))[0]).toMatchObject({
+      subject: 'ARRAY1',
+      without: 0,
+    });
   });
 });

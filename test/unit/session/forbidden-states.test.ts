@@ -45,10 +45,14 @@ it('does not blame the trainee for a state that an instructor brings about', () 
   expect([next.goal.brokenConstraints, listBroken(next)]).toEqual([[2], []]);
 });
 
-it('judges a run from rules version 14 as it began', () => {
-  const current = worldOf(startUpdate());
-  const { beganUnder: _, ...goal } = current.goal;
-  const migrated = migrateWorld({ ...current, goal, simVersion: 14 }, 14) ?? expect.fail();
-  const { world } = executeCommand(migrated, { seq: 3, at: migrated.now, actor: 'script', command: resume });
-  expect(listBroken(world)).toEqual([]);
+it('charges a migrated run for a forbidden state only if it is reached after the migration', () => {
+  const migrate = (world: World) => {
+    const { brokenConstraints: _, ...goal } = world.goal;
+    return migrateWorld({ ...world, goal: { ...goal, unsafeActs: [] } }, 14) ?? expect.fail();
+  };
+  const run = (world: World, seq: number, command: Command) =>
+    executeCommand(world, { seq, at: world.now, actor: 'script', command }).world;
+  const broken = run(migrate(worldOf(startUpdate())), 3, resume);
+  expect(listBroken(broken)).toEqual([[3, 'rollingUpdate']]);
+  expect(listBroken(run(migrate(broken), 4, { type: 'pauseNode', node: 'NODE3' }))).toEqual([]);
 });

@@ -2,19 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import {
-  createSession,
-  filterByVariants,
-  findMistakes,
-  findMistakesStepwise,
-  runScript,
-  type Session,
-} from '#session';
+import { createSession, filterByVariants, findMistakes, runScript, type Session } from '#session';
 import {
   formatMistakeLines,
   formatReportLines,
   formatUnfixedCauseLines,
 } from '../../../src/cli/report-text.ts';
+import { findMistakesStepwise } from '../../../src/session/counterfactual/find-mistakes.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart, playTimed } from '../../support/timed-run.ts';
 

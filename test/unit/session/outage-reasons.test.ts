@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Command } from '#domain';
+import { exhaust } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import {
-  computeCounterfactuals,
   createSession,
   findLateRepair,
   findNeedlessChanges,
@@ -10,6 +10,7 @@ import {
   runScript,
   type Session,
 } from '#session';
+import { computeCounterfactualsStepwise } from '../../../src/session/counterfactual/compute-counterfactuals.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 type Script = readonly CompiledScriptStep[];
@@ -68,7 +69,7 @@ it('lists a change and its reversal as one item (F2)', () => {
 
 it('does not promise to avoid a fault that follows the active node', () => {
   const session = play('35-one-after-the-other', 2, (reference) => reference);
-  const { lostUserMinutes = 0, without = 0 } = computeCounterfactuals(session).at(-1) ?? {};
+  const { lostUserMinutes = 0, without = 0 } = exhaust(computeCounterfactualsStepwise(session)).at(-1) ?? {};
   expect(without).toBeGreaterThan(0);
   expect(without).toBeLessThan(lostUserMinutes);
 });

@@ -24,7 +24,7 @@ import { listWarnings } from '../../../src/app/year/warnings.ts';
 import { getYearVerdict } from '../../../src/app/year/year-text.ts';
 import { yearSchema } from '../../../src/levels/challenge/year-schema.ts';
 import { startPacedRun } from '../../support/paced-run.ts';
-import { startEarlierYear, startYear } from '../../support/years.ts';
+import { startYear } from '../../support/years.ts';
 
 beforeAll(async () => {
   await initI18n('en');
@@ -204,16 +204,6 @@ it('names the switch without a UPS when a power failure interrupts users', () =>
   act(session, { type: 'moveGroup', group: 'EVS1', to: 'NODE2' }, QUARTER_MS - DAY_MS);
   expect(getNotes(session)).toMatch(/This equipment went off: [^.]*LAN-SW2/);
   expect(getNotes(session)).not.toContain('LAN-SW1');
-});
-
-it('traces a full log drive to the proposal that stopped the backups', () => {
-  const quarters = [{ ...empty, events: [{ kind: 'proposal' as const }] }, empty, empty, empty];
-  const session = startEarlierYear(1, { quarters, proposals: ['dismountPublicStore'] });
-  while (getYear(worldOf(session)).proposals.length === 0)
-    session.advanceTo(session.nextEventAt() ?? expect.fail());
-  act(session, { type: 'answerProposal', proposal: 'dismountPublicStore', approve: true }, 21 * DAY_MS);
-  const line = listStoryLines(worldOf(session)).find(({ kind }) => kind === 'fullLogDrive');
-  expect(line?.notes.join()).toContain('you approved: Retire the public folders');
 });
 
 it('can be ended early only after the downtime has ruled out a medal', () => {

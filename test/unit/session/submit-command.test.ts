@@ -115,38 +115,24 @@ describe('after the run ends', () => {
 
 describe('downtime from an injected fault', () => {
   /** Returns the world ten minutes after the node that hosts EVS1 loses power. */
-  const worldAfterFault = (actor: Actor, simVersion: number): World => {
-    const world = { ...startSession().frame().world, simVersion };
+  const worldAfterFault = (actor: Actor): World => {
+    const { world } = startSession().frame();
     const given = executeCommand(world, { seq: 1, at: world.now, actor, command: fault });
     return advanceWorld(given.world, minutes(10));
   };
 
-  test.each([
-    ['instructor', 9],
-    ['instructor', 10],
-    ['script', 10],
-  ] as const)(
-    'is attributed to the fault when the %s injects it under rules version %i',
-    (actor, simVersion) => {
-      const world = worldAfterFault(actor, simVersion);
-      const losses = world.ledger.entries.filter(({ evs }) => evs === 'evs:EVS1');
-      expect(losses.map(({ kind }) => kind).slice(0, 2)).toEqual(['detection', 'failover']);
-      expect(new Set(losses.map(({ cause }) => JSON.stringify(cause)))).toEqual(
-        new Set(['{"kind":"fault","fault":"power:1"}']),
-      );
-      // The debrief uses this event to identify the fault.
-      expect(world.events.find(({ type }) => type === 'fault.struck')?.data).toMatchObject({
-        fault: 'power:1',
-        faultKind: 'power',
-        hit: 'NODE1',
-      });
-    },
-  );
-
-  test("is still attributed to the script's command under rules version 9", () => {
-    expect(worldAfterFault('script', 9).ledger.entries[0]).toMatchObject({
-      kind: 'ownAction',
-      cause: { kind: 'command', seq: 1, actor: 'script' },
+  test.each(['instructor', 'script'] as const)('is attributed to the fault if the %s injects it', (actor) => {
+    const world = worldAfterFault(actor);
+    const losses = world.ledger.entries.filter(({ evs }) => evs === 'evs:EVS1');
+    expect(losses.map(({ kind }) => kind).slice(0, 2)).toEqual(['detection', 'failover']);
+    expect(new Set(losses.map(({ cause }) => JSON.stringify(cause)))).toEqual(
+      new Set(['{"kind":"fault","fault":"power:1"}']),
+    );
+    // The debrief uses this event to identify the fault.
+    expect(world.events.find(({ type }) => type === 'fault.struck')?.data).toMatchObject({
+      fault: 'power:1',
+      faultKind: 'power',
+      hit: 'NODE1',
     });
   });
 });

@@ -36,7 +36,7 @@ import { createPacerHost } from '../../../src/app/game/pacer-host.ts';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { getRunDisclosure } from '../../../src/app/game/run-disclosure.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
-import { getYearLevel, LAW_FIRM, quietRules, startEarlierYear, startYear } from '../../support/years.ts';
+import { getYearLevel, LAW_FIRM, quietRules, startYear } from '../../support/years.ts';
 
 beforeAll(async () => {
   await initI18n('en');
@@ -173,23 +173,6 @@ it('counts a quarter of the downtime in a maintenance window', () => {
     return getYearScores(worldOf(session)).downtimeMinutes;
   });
   expect([outside, inside]).toEqual([40, 10]);
-});
-
-describe('a proposal in a level from an earlier release', () => {
-  it.each([
-    ['resetPassword', true, ['passwordChanged']],
-    ['resetPassword', false, []],
-    ['cleanTapeDrive', true, []],
-    ['cleanTapeDrive', null, ['tapeDrive']],
-  ] as const)('%s with the answer %s leads to %j', (proposal, approve, faults) => {
-    const session = startEarlierYear(1, { ...quietRules, proposals: [proposal] });
-    advanceUntil(session, (world) => getYear(world).proposals.length > 0);
-    if (approve !== null) act(session, { type: 'answerProposal', proposal, approve });
-    wait(session, 16 * DAY_MS);
-    expect(
-      listYearIncidents(worldOf(session)).flatMap((one) => (one.proposal === proposal ? one.faultKind : [])),
-    ).toEqual(faults);
-  });
 });
 
 it('restarts all nodes together if the updates are overdue, and blames the change', () => {

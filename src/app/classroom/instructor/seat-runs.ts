@@ -2,7 +2,7 @@ import { type ApiCall, deskRoutes, labRoutes, type SeatLog } from '#api';
 import { type DeskOverview, getLevelStorageKey, hasOwnDesigns, withCompletedAttempt } from '#classroom';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { replayRun } from '#released';
+import { replayRun, withArchivedPar } from '#released';
 import { createSession, type Session } from '#session';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { listOutages, type Outage } from '../../play/debrief/timeline-model.ts';
@@ -59,8 +59,8 @@ export async function replaySeatAttempt(
     ? await fetchLevel(api, deskRoutes.getLevel({ id: seatId }))
     : await fetchClassLevel(api, getLevelStorageKey(seat.settings));
   if (!fetched.ok) return fetched;
-  const level = fetched.value;
   const { seed } = seat;
+  const level = await withArchivedPar(fetched.value, seed, seat.settings.simVersion);
   // The hash is not checked, so that the instructor can also inspect a run that failed verification.
   const replayed =
     state === null

@@ -4,7 +4,7 @@ import { type GradingOutlook, seatRoutes } from '#api';
 import { getLabActivity, type OwnResult } from '#classroom';
 import { ok } from '#kernel';
 import { getLevelActivity } from '#session';
-import { getRestartKind } from '../../game/lab-rules.ts';
+import { getRestartKind, spansUpgrade } from '../../game/lab-rules.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
 import { apiRequest } from '../../platform/api/api-request.ts';
@@ -41,7 +41,7 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
   const { notice, attemptsLeft, reportMsLeft, rule } = useGradingOutlook(activeSeat) ?? {};
   const isRunning = useSessionValue(activeSeat.game.session, ({ goal }) => goal.outcome === 'running');
   const { settings } = activeSeat.seat;
-  const kind = getRestartKind(settings);
+  const kind = getRestartKind(settings, activeSeat.game.session);
   if (kind === 'free') return undefined;
   const left = attemptsLeft === undefined ? undefined : attemptsLeft - Number(isRunning);
   const describeNext = () => {
@@ -65,7 +65,7 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const hasSeenAnswer = useHasSeenAnswer(game);
   const { kind, hasDiagnosis } = getLevelActivity(game.session.level);
   const rule = currentRule ?? seat.settings.grading?.rule ?? 'best';
-  const restart = getRestartKind(seat.settings);
+  const restart = getRestartKind(seat.settings, game.session);
   if (wasAbsent && !isRunning && game.grading !== null)
     return <p className="app-notice">{t('teams:missed')}</p>;
   return (
@@ -93,6 +93,9 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
       )}
       {game.grading !== null && notice !== undefined && (
         <p className="class-quiet">{t('grading:lab.seeOverview')}</p>
+      )}
+      {game.grading !== null && notice === undefined && spansUpgrade(game.session) && (
+        <p className="class-quiet">{t('grading:restart.afterUpgrade')}</p>
       )}
       {attemptsLeft !== undefined && <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>}
     </>

@@ -1,6 +1,6 @@
 import type { SeatResponse } from '#api';
 import { getAttemptNumber, getRunSeed, type SavedDeskState } from '#classroom';
-import { replayRun, resumeAnySave } from '#released';
+import { replayRun, resumeAnySave, withArchivedPar } from '#released';
 import { createSession, fullLog, mergeAnswerKeys, type Session } from '#session';
 import { INITIAL_DESK_STATE, type StoredSeat } from '../../platform/store/stored-seat.ts';
 
@@ -11,12 +11,18 @@ export interface RestoredRun {
 }
 
 /** Begins an attempt with an empty log. Returns null if the server does not have the level. */
-export const startRun = ({ seat, level }: SeatResponse, memory: SavedDeskState): RestoredRun | null =>
-  level && {
-    session: createSession({ level, seed: getRunSeed(seat.seed, seat.settings, memory) }),
-    memory,
-    run: null,
-  };
+export async function startRun(
+  { seat, level }: SeatResponse,
+  memory: SavedDeskState,
+): Promise<RestoredRun | null> {
+  if (level === null) return null;
+  const seed = getRunSeed(seat.seed, seat.settings, memory);
+  const session = createSession({
+    level: await withArchivedPar(level, seed, seat.settings.simVersion),
+    seed,
+  });
+  return { session, memory, run: null };
+}
 
 /** Drops the local run if the instructor removed the seat and it was then created again with a new seed. */
 const withoutRemovedRun = (stored: StoredSeat, response: SeatResponse | null): StoredSeat =>
@@ -60,7 +66,8 @@ export async function restoreLatestRun(
   };
   if (response.level === null) return null;
   const seed = getRunSeed(response.seat.seed, response.seat.settings, response);
-  const replayed = await replayRun(response.level, seed, { ...response, hash: null });
+  const level = await withArchivedPar(response.level, seed, response.seat.settings.simVersion);
+  const replayed = await replayRun(level, seed, { ...response, hash: null });
   // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
   return replayed.ok
     ? { session: replayed.value, memory: { ...memory, restarts: kept.attempt - 1 }, run: null }

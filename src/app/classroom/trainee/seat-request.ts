@@ -79,7 +79,7 @@ export function createSeatRequest(
       // Store the current lab options, so that they also apply if the next visit is offline.
       if (response !== null) await writeSeat(storage, pin, { ...stored, seat });
       const needsBriefing = isUnstarted(latest.session, stored.seat === null);
-      const run = needsBriefing && response !== null ? withCurrentMode(latest, response) : latest;
+      const run = needsBriefing && response !== null ? await withCurrentMode(latest, response) : latest;
       const { notice } = response ?? getGradingOutlook([], seat.settings.grading ?? {}, Date.now());
       const setup = await createSetup(services, pin, { token: stored.token, seat, needsBriefing }, run);
       return ok({ ...setup, isReview: notice !== undefined });
@@ -97,10 +97,10 @@ export function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
 }
 
 /** Replaces an unstarted real-time run if the trainee has since been exempted from that mode. */
-function withCurrentMode(found: RestoredRun, response: SeatResponse): RestoredRun {
+async function withCurrentMode(found: RestoredRun, response: SeatResponse): Promise<RestoredRun> {
   const { session, memory } = found;
   if (!isRealTime(session.frame().world) || getLabOptions(response.seat.settings).realTime) return found;
-  return startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) }) ?? found;
+  return (await startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) })) ?? found;
 }
 
 async function createSetup(
@@ -134,7 +134,7 @@ async function createSetup(
     createPacer: (host) => new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
     save: isLocal ? withPersonalCopy(services, save) : save,
     async discard() {
-      await store(desk.getRestartState(getRestartKind(seat.settings)), null);
+      await store(desk.getRestartState(getRestartKind(seat.settings, session)), null);
       await discardSeatFiles(storage, seat);
     },
     connect: (game, { end }) => connect(game, (why) => end({ kind: 'over', why })),

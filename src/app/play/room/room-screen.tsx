@@ -1,17 +1,14 @@
 import { type PropsWithChildren, use, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { simVersion } from '#domain';
-import { getLevelActivity, type Session } from '#session';
+import { getLevelActivity } from '#session';
 import type { Game } from '../../game/game.ts';
 import { DiskCopyWarning } from '../../game/saves/disk-copy-warning.tsx';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
-import { ActionButton } from '../../shell/controls/button.tsx';
 import { EngineErrorNotice } from '../../shell/engine-error-notice.tsx';
 import { NewBuildNotice } from '../../shell/new-build-notice.tsx';
 import { type GameLayoutProps, useChallengeViews } from '../challenge-views.ts';
 import { MessageLayer } from '../messages/message-layer.tsx';
 import { BackToEditorLink } from './back-to-editor.tsx';
-import { formatSimulatedClock } from './clock-text.ts';
 import { LazyCoach } from './coach-switch.tsx';
 import { isCompactScreen } from './compact-screen.ts';
 import { PanelIntroduction } from './gradual/panel-introduction.tsx';
@@ -19,6 +16,7 @@ import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels
 import { HandbookProvider } from './handbook-provider.tsx';
 import { RestartContext } from './help/restart-context.ts';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
+import { NewerRulesNotice } from './newer-rules-notice.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { SoundCaptions } from './sound-captions.tsx';
@@ -150,21 +148,6 @@ function Banners({ game, banner, children }: PropsWithChildren<Pick<GameLayoutPr
       <NewerRulesNotice session={game.session} />
       <BackToEditorLink game={game} />
     </section>
-  );
-}
-
-/** Notifies the trainee that the run was started in an earlier version of the game. */
-function NewerRulesNotice({ session }: { readonly session: Session }) {
-  const { t } = useTranslation('room');
-  const [isRead, setRead] = useState(false);
-  if (session.base === null || session.base.rules === simVersion || isRead) return null;
-  return (
-    <p className="app-notice" role="status">
-      {t('play.newerRules', { time: formatSimulatedClock(session.base.world, session.base.world.now) })}{' '}
-      <ActionButton size="small" onPress={() => setRead(true)}>
-        {t('play.understood')}
-      </ActionButton>
-    </p>
   );
 }
 

@@ -23,7 +23,7 @@ import { addDetectedNetworks, markNodeAsMember, startInterfaceMonitoring } from 
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { isClusterAuthenticationBroken } from '../membership/service-logon.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
-import { checkClusterReachable, unlessExempt } from './cluster-checks.ts';
+import { checkClusterReachable, unlessInSetup } from './cluster-checks.ts';
 import { checkServiceAccountCredentials, checkUserCanSetUpNode } from './service-account.ts';
 
 export interface AddNode extends SourceComputerFields {
@@ -44,7 +44,7 @@ function validateAddNode(
     () => rejectIf(quorumKind(world) === 'local', 'quorum.localNeedsOneNode'),
     () => rejectIf(getNodeByName(world, node).clusterMember, 'node.alreadyMember', { node }),
     () =>
-      unlessExempt(
+      unlessInSetup(
         world,
         rejectIf(
           getNodeByName(world, node).staleConfiguration && !getGenerationRules(world).cleansUpEvictedNodes,

@@ -16,7 +16,7 @@ import {
   checkResourceExists,
   getGroupByName,
   getResourceByName,
-  unlessExempt,
+  unlessInSetup,
 } from './cluster-checks.ts';
 
 export interface ChangeResourceGroup {
@@ -53,7 +53,7 @@ function checkOwners(world: World, resource: Resource, target: Group): CheckResu
     node: world.entities.node[target.owner]?.name ?? '',
   };
   return (
-    unlessExempt(
+    unlessInSetup(
       world,
       rejectIf(
         !getGenerationRules(world).protocol.changesGroupAcrossNodes,
@@ -62,7 +62,7 @@ function checkOwners(world: World, resource: Resource, target: Group): CheckResu
       ),
     ) ??
     rejectIf(running !== undefined, 'resource.notOffline', { resource: running?.name ?? '' }) ??
-    unlessExempt(
+    unlessInSetup(
       world,
       rejectIf(
         tree.some((row) => !row.possibleOwners.includes(target.owner)),

@@ -1,6 +1,5 @@
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
-import { isExemptFromProtocol } from '../../core/rules-version.ts';
 import { findGroupByName, findNodeByName, findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeExists } from '../../windows/commands/computer-checks.ts';
@@ -19,9 +18,9 @@ export function checkClusterReachable(world: World): CheckResult {
   );
 }
 
-/** Applies a check that releases up to 1.0.0 did not make. */
-export const unlessExempt = (world: World, check: CheckResult): CheckResult =>
-  isExemptFromProtocol(world) ? null : check;
+/** Waives a check for setup steps. See `Goal.isInSetup`. */
+export const unlessInSetup = (world: World, check: CheckResult): CheckResult =>
+  world.goal.isInSetup ? null : check;
 
 export function checkNodeIsMember(world: World, name: string): CheckResult {
   return (

@@ -16,7 +16,7 @@ import {
   checkNodeState,
   getGroupByName,
   isNodePaused,
-  unlessExempt,
+  unlessInSetup,
 } from './cluster-checks.ts';
 
 /** Moves a group to the node named in `to`. An empty `to` selects the Best Possible node. */
@@ -45,7 +45,7 @@ function checkAnyTarget(world: World, group: Group): CheckResult {
   const isPending = listGroupResources(world, group).some(({ id }) => isResourcePending(world, id));
   return (
     rejectIf(isMovingOrStarting(world, group), 'group.busy', params) ??
-    unlessExempt(world, rejectIf(isPending, 'group.busy', params)) ?? // CM-50
+    unlessInSetup(world, rejectIf(isPending, 'group.busy', params)) ?? // CM-50
     rejectIf(listFailoverTargets(world, group).length === 0, 'group.noTarget', params) // CM-51
   );
 }

@@ -13,7 +13,7 @@ import {
   checkClusterReachable,
   checkResourceExists,
   getResourceByName,
-  unlessExempt,
+  unlessInSetup,
 } from './cluster-checks.ts';
 
 export interface OfflineResource {
@@ -33,8 +33,8 @@ function checkState(world: World, row: Resource): CheckResult {
   return (
     rejectIf(state === 'Offline' && !shouldBeOnline(world, row), 'resource.alreadyOffline', params) ?? // CM-18
     rejectIf(state === 'Offline Pending', 'resource.pending', params) ?? // CM-16
-    unlessExempt(world, rejectIf(state === 'Online Pending', 'resource.pending', params)) ??
-    unlessExempt(world, rejectIf(state === 'Failed', 'resource.failed', params)) // CM-19
+    unlessInSetup(world, rejectIf(state === 'Online Pending', 'resource.pending', params)) ??
+    unlessInSetup(world, rejectIf(state === 'Failed', 'resource.failed', params)) // CM-19
   );
 }
 

@@ -12,7 +12,7 @@ import {
   checkGroupExists,
   checkOwnerIsUp,
   getGroupByName,
-  unlessExempt,
+  unlessInSetup,
 } from './cluster-checks.ts';
 
 export interface OnlineGroup {
@@ -58,7 +58,7 @@ export const onlineGroup: CommandSpec<OnlineGroup> = {
         return rejectIf(changing, 'group.busy', { group }); // U-16
       },
       () => checkOwnerIsUp(world, getGroupByName(world, group)),
-      () => unlessExempt(world, checkResources(world, getGroupByName(world, group))),
+      () => unlessInSetup(world, checkResources(world, getGroupByName(world, group))),
     ]),
   errorCodes: {
     'resource.alreadyOnline': ERROR_SUCCESS,

@@ -8,7 +8,7 @@ import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { clusterNameResource, getActiveNetworkName } from '../network-names.ts';
 import { isResourceStopped } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { checkClusterReachable, unlessExempt } from './cluster-checks.ts';
+import { checkClusterReachable, unlessInSetup } from './cluster-checks.ts';
 
 export interface RenameCluster {
   readonly type: 'renameCluster';
@@ -25,7 +25,7 @@ function registeredName(world: World): Resource | undefined {
 function checkNameStopped(world: World): CheckResult {
   const resource = registeredName(world);
   const isRefused = resource !== undefined && !getGenerationRules(world).protocol.renamesClusterOnline;
-  return unlessExempt(world, rejectIf(isRefused, 'resource.notOffline', { resource: resource?.name ?? '' })); // CM-64
+  return unlessInSetup(world, rejectIf(isRefused, 'resource.notOffline', { resource: resource?.name ?? '' })); // CM-64
 }
 
 /** Adds a warning that the old name stays in use until the resource is restarted. */

@@ -8,7 +8,12 @@ import { findWitnessResource } from '../dynamic-quorum/state.ts';
 import { findMissingDependencyType, getResourceConfig } from '../resources/completeness.ts';
 import { groupState, isResourcePending, isResourceStopped, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { checkNodeIsMember, checkResourceExists, getResourceByName, unlessExempt } from './cluster-checks.ts';
+import {
+  checkNodeIsMember,
+  checkResourceExists,
+  getResourceByName,
+  unlessInSetup,
+} from './cluster-checks.ts';
 
 /** Changes to a resource's possible owners and dependencies. Either list can be replaced or edited. */
 export interface ResourceListChanges {
@@ -76,7 +81,7 @@ function checkRemainingOwners(world: World, row: Resource, owners: readonly Node
   const node = world.entities.node[group.owner]?.name ?? '';
   return (
     rejectIf(owners.length === 0, 'possibleOwners.empty', { resource: row.name }) ??
-    unlessExempt(world, rejectIf(isRemoved && isInUse, 'owner.inUse', { node, group: group.name }))
+    unlessInSetup(world, rejectIf(isRemoved && isInUse, 'owner.inUse', { node, group: group.name }))
   );
 }
 
@@ -155,7 +160,7 @@ function checkNewDependencyList(world: World, row: Resource, ids: readonly Resou
     checkEach(added, (provider) => checkNewProvider(world, row, provider)) ??
     checkEach(removed, () => checkStoppedForRemoval(world, row)) ??
     checkRequiredProviders(world, row, toRows(ids)) ??
-    unlessExempt(
+    unlessInSetup(
       world,
       checkEach(removed, (provider) => checkStoppedForRemoval(world, provider)),
     )

@@ -17,7 +17,7 @@ import {
   checkClusterReachable,
   checkResourceExists,
   getResourceByName,
-  unlessExempt,
+  unlessInSetup,
 } from './cluster-checks.ts';
 
 export interface SetQuorum {
@@ -45,8 +45,8 @@ export function checkNewQuorumResource(
   if (id === world.cluster?.quorumResource) return null;
   const dependents = listDirectDependents(world, id).map(({ name }) => name);
   return (
-    unlessExempt(world, rejectIf(maintenance === true, 'resource.inMaintenance', { resource })) ??
-    unlessExempt(
+    unlessInSetup(world, rejectIf(maintenance === true, 'resource.inMaintenance', { resource })) ??
+    unlessInSetup(
       world,
       rejectIf(dependents.length > 0, 'quorum.hasDependents', {
         resource,

@@ -1,7 +1,6 @@
 import { invariant, ms } from '#kernel';
 import { chartStatePath, clusterServiceChartId, groupChartId, resourceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { isExemptFromProtocol } from '../../core/rules-version.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -152,7 +151,7 @@ function assignWithoutTarget(tx: Tx, group: Group): void {
   }
   const reachable = voters(tx.world, group).filter((node) => members.includes(node));
   const host = reachable.find((node) => !tx.get('node', node).paused) ?? reachable[0];
-  if (host !== undefined && !isQuorumGroup(tx.world, group) && !isExemptFromProtocol(tx.world))
+  if (host !== undefined && !isQuorumGroup(tx.world, group) && !tx.world.goal.isInSetup)
     tx.patch('group', group.id, { owner: host, formerOwner: group.formerOwner ?? group.owner });
   tx.ask(groupChartId(group.id), { type: 'LOST' });
 }

@@ -2,7 +2,7 @@ import type { SimTime } from '#kernel';
 import type { World } from '../../core/world.ts';
 import type { Incident } from '../../run/incident/incident.ts';
 
-/** Adds the state of the verdict. A migrated run has no standing objectives and ends as it would have. */
+/** Adds the state of the verdict. A migrated run has no standing objectives. */
 export function migrateScoring(world: World): World {
   const { incident: old, objectives, ...goal } = world.goal;
   const { wrapUpFrom = null, ...incident } = (old ?? {}) as Incident & {
@@ -21,7 +21,6 @@ export function migrateScoring(world: World): World {
       closesBy: null,
       constraints: [],
       unsafeActs: [],
-      usesEarlierScoring: true,
     },
   };
 }

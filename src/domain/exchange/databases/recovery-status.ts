@@ -1,11 +1,10 @@
-import { beganBeforeHandover } from '../../core/rules-version.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { findDiskContainingPath } from '../../windows/volumes.ts';
 import { listScoredEvss } from '../availability.ts';
 import { freeDiskSpaceMb } from '../free-space.ts';
 import { holdsData, type StoreWithStorageGroup, storesOf } from '../stores.ts';
-import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
+import type { ExchangeVirtualServer } from '../world.ts';
 import { canRollForward, findSavedStore } from './backup-history.ts';
 import { estimateBackupMs, hasMediaProblem, listSelectedStores } from './backups.ts';
 import {
@@ -32,15 +31,11 @@ export interface MailLoss {
   readonly periods: readonly (readonly [from: number, to: number])[];
 }
 
-/** A run that began before the handover existed was not told that public folders count. */
-const countsAsData = (world: World, store: MessageStore): boolean =>
-  beganBeforeHandover(world) ? store.mailboxes > 0 : holdsData(store);
-
 export function listMailLosses(world: World): readonly MailLoss[] {
   return listScoredEvss(world).flatMap((evs) =>
     storesOf(evs).flatMap(({ store }): readonly MailLoss[] => {
       const completeness = getMailCompleteness(store, world.now);
-      if (!countsAsData(world, store) || completeness === 'all') return [];
+      if (!holdsData(store) || completeness === 'all') return [];
       const periods = completeness === 'none' ? [] : listMailGaps(store, world.now);
       const partial = periods.length > 0 ? 'period' : 'items';
       const extent = completeness === 'none' ? 'everything' : partial;
@@ -58,8 +53,6 @@ export function canRecoverWithoutLoss(
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): boolean {
-  // A run that began before the handover existed keeps the narrower rule.
-  if (beganBeforeHandover(world)) return canRollForward(world, evs, placed);
   const { group, store } = placed;
   const moved = evs.looseFiles.flatMap((file) =>
     file.kind === 'logs' && file.storageGroup === group.name && file.signature === group.logs.signature

@@ -3,7 +3,7 @@ import {
   checkClusterReachable,
   checkNodeIsMember,
   checkNodeState,
-  unlessExempt,
+  unlessInSetup,
 } from '../../cluster/commands/cluster-checks.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
@@ -43,7 +43,7 @@ export const drainNode: CommandSpec<DrainNode> = {
       () => checkNodeIsMember(world, command.node),
       () => checkNodeState(world, command.node, ['Up', 'Paused'], 'node.notUp'),
       () =>
-        unlessExempt(
+        unlessInSetup(
           world,
           rejectIf(
             getDrainStatus(world, getNodeByName(world, command.node).id) === 'InProgress',

@@ -68,12 +68,6 @@ interface InjectionEvent extends QueuedEvent {
   readonly target: FaultTarget;
 }
 
-/**
- * The last rules version that attributes a scripted fault's effects to the script's command instead of the
- * fault. Older worlds keep that behavior so that their hashes do not change.
- */
-const LAST_COMMAND_CAUSE_VERSION = 9;
-
 /** Applies an injected fault. Like a planned fault, it is the cause of the events that follow. */
 export function applyInjectedFault(tx: Tx, event: QueuedEvent): void {
   const { fault, faultKind, hit, target } = event as InjectionEvent;
@@ -97,8 +91,7 @@ export const injectFault: CommandSpec<InjectFault> = {
     const { cause, world } = tx;
     const hit = assertDefined(findAffectedObjectName(world, faultKind, target) ?? undefined);
     const injection: InjectionEvent = { type: 'INJECT', fault: faultKind, faultKind, hit, target };
-    const isCommand = cause.kind === 'command';
-    if (isCommand && (world.simVersion > LAST_COMMAND_CAUSE_VERSION || cause.actor === 'instructor')) {
+    if (cause.kind === 'command') {
       const fault = `${faultKind}:${cause.seq}`;
       recordInjectedFault(tx, { id: fault, faultKind, target, hit });
       tx.scheduleInjection('faults', { ...injection, fault }, 0, { kind: 'fault', fault });

@@ -1,7 +1,6 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { DiskId } from '../../core/ids.ts';
-import { beganBeforeHandover } from '../../core/rules-version.ts';
 import { findNodeByName, findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { toStreamingPath } from '../../exchange/databases/database-sizes.ts';
@@ -40,7 +39,6 @@ const holdsMailboxes = (world: World, path: string): boolean =>
 
 /** Whether a mailbox database was set aside at this path, and its mail has not been recovered yet. */
 const isFallback = (world: World, path: string): boolean =>
-  !beganBeforeHandover(world) &&
   listMailLosses(world).some(({ mailboxes }) => mailboxes > 0) &&
   world.events.some(
     ({ type, data }) =>

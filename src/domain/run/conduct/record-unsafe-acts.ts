@@ -1,6 +1,5 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
 import type { JobId } from '../../core/ids.ts';
-import { beganBeforeVersion15 } from '../../core/rules-version.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -79,7 +78,7 @@ export function settleConduct(tx: Tx): void {
 /** Tracks the forbidden states. Whatever brings one about is responsible, which can also be a fault. */
 export function settleForbiddenStates(tx: Tx): void {
   const { goal } = tx.world;
-  if (goal.constraints.length === 0 || beganBeforeVersion15(tx.world)) return;
+  if (goal.constraints.length === 0) return;
   const { constraints, brokenConstraints: before = [] } = goal;
   const broken = listBrokenConstraints(tx.world);
   if (broken.join() === before.join()) return;

@@ -13,7 +13,7 @@ export interface WeaknessOrigin extends Weakness {
 export interface Handover {
   /** The kinds of weakness that the level's task requires. */
   readonly allowed: readonly WeaknessId[];
-  /** The level's written plan. Absent if the level has none, as in every level before rules version 14. */
+  /** The level's written plan. Absent if the level has none. */
   readonly plan?: readonly PlannedSetting[];
   /** The weaknesses at the start. They never count, even if the trainee fixes one and introduces it again. */
   readonly inherited: readonly Weakness[];

@@ -62,6 +62,15 @@ export function openHandover(
   };
 }
 
+/** Treats as inherited the weaknesses that the handover has not recorded, such as those that only newer rules know. */
+export function inheritUnrecordedWeaknesses(world: World): Handover {
+  const { handover } = world.goal;
+  const unrecorded = listOrigins(world, handover).flatMap(({ cause: _, isHidden, ...one }) =>
+    isHidden || handover.origins.some((known) => isSame(known, one)) ? [] : one,
+  );
+  return { ...handover, inherited: [...handover.inherited, ...unrecorded] };
+}
+
 /** Returns the handover of a run that is judged by one. A sandbox or a test scenario has no objectives. */
 const findHandover = ({ goal, year }: World): Handover | undefined =>
   (goal.objectives.length > 0 || year !== undefined) && goal.challenge === undefined

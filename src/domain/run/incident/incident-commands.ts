@@ -46,7 +46,7 @@ export interface PostStatusUpdate extends Pick<StatusUpdate, 'to' | 'status'> {
 /** Gives up pause and undo for the rest of the run. It is accepted only before the clock starts. */
 export interface StartRealTime {
   readonly type: 'startRealTime';
-  /** Applies the rules of a real-time shift, if the level is a shift. Runs from earlier releases lack it. */
+  /** Applies the rules of a real-time shift, if the level is a shift. */
   readonly shiftRules?: boolean;
 }
 

@@ -92,7 +92,7 @@ function settleCause(tx: Tx, cause: IncidentCause): IncidentCause {
     const hasTakenEffect = fault === undefined || world.now >= occurredAt + FAULT_EFFECT_MS;
     return hasTakenEffect && holds() ? { ...cause, fixedAt: world.now } : cause;
   }
-  if (!isRequired || world.goal.usesEarlierScoring === true) return cause;
+  if (!isRequired) return cause;
   const lapse = getLapse(tx, holds(), cause.lapse);
   // Many fix conditions require a running server, so an outage does not show that a fix was undone.
   if (isUndone({ lapse }) && Object.keys(world.ledger.open).length > 0) return cause;

@@ -47,6 +47,6 @@ export interface Proposal {
   readonly at: number;
   /** A `deferred` change is approved for the next maintenance window. */
   readonly state: 'open' | 'approved' | 'deferred' | 'refused' | 'expired';
-  /** Absent in a shift and in a year from an earlier release, where each proposal has one right answer. */
+  /** Absent in a shift, where each proposal has one right answer. */
   readonly request?: ChangeRequest;
 }

@@ -46,5 +46,5 @@ export const listOpenMissingParts = (world: World): MissingParts => [
       ...listMissingParts(world, predicate),
     ]),
   ...listUnfixedCauses(world).flatMap((cause) => listFixGaps(world, cause)),
-  ...listPlanDeviations(world, world.goal.handover?.plan),
+  ...listPlanDeviations(world, world.goal.handover.plan),
 ];

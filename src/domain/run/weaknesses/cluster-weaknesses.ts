@@ -7,7 +7,6 @@ import { pollIntervalsOf } from '../../cluster/resources/health.ts';
 import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { getWatchdogDelayMs } from '../../cluster/stored-properties.ts';
 import type { Cluster, Resource } from '../../cluster/world.ts';
-import { beganBeforeVersion15 } from '../../core/rules-version.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { findEvsInGroup, findSystemAttendant } from '../../exchange/exchange-resources.ts';
@@ -128,10 +127,7 @@ const defineSharedQuorum = (isDiskless: boolean): WeaknessSpec => ({
   standing(world) {
     const quorum = quorumResource(world);
     if (quorum === undefined || !rows(world, 'evs').some(({ group }) => group === quorum.group)) return [];
-    // An earlier run has recorded both as one kind.
-    return (quorum.parameters.disk === undefined && !beganBeforeVersion15(world)) === isDiskless
-      ? [quorum.name]
-      : [];
+    return (quorum.parameters.disk === undefined) === isDiskless ? [quorum.name] : [];
   },
 });
 

@@ -18,7 +18,7 @@ const isSameCable = ({ params: one }: MissingPart, { params: other }: MissingPar
 
 /** Lists the differences between the world and the level's written plan. */
 export const listPlanWeaknesses = (world: World): readonly Weakness[] =>
-  listPlanDeviations(world, world.goal.handover?.plan)
+  listPlanDeviations(world, world.goal.handover.plan)
     .filter((part, index, all) => !all.slice(0, index).some((earlier) => isSameCable(part, earlier)))
     .map((deviation) => ({ weakness: 'planDeviation', subject: getSubject(world, deviation), deviation }));
 

@@ -14,7 +14,7 @@ import { powerFeedLostWeakness, singlePowerFeedWeakness } from './wiring-weaknes
 
 /** Whether the level's plan says which sources supply the device. */
 const isPowerPlanned = ({ goal }: World, { name }: Device): boolean =>
-  (goal.handover?.plan ?? []).some(
+  (goal.handover.plan ?? []).some(
     (setting) => setting.kind === 'powerCords' && setting.devices.some((one) => sameName(one, name)),
   );
 

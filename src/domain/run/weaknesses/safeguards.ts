@@ -26,7 +26,7 @@ export const defineLoss = (id: WeaknessId, present: ListSafeguards, expected = p
   safeguards: expected,
   standing(world) {
     const isNeeded = ({ evs }: Safeguard) => evs === undefined || evs in world.entities.evs;
-    const before = world.goal.handover?.safeguards[id]?.filter(isNeeded);
+    const before = world.goal.handover.safeguards[id]?.filter(isNeeded);
     return before === undefined ? [] : listLost(before, present(world));
   },
 });

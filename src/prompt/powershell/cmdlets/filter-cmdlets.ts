@@ -205,7 +205,6 @@ export const filterCmdlets: readonly CmdletSpec[] = [
       { name: 'ExcludeProperty', type: 'list' },
       ...(['First', 'Last', 'Skip'] as const).map((name) => ({ name, type: 'number' as const })),
       { name: 'Unique', type: 'switch' },
-      { name: 'AutoSize', type: 'switch', legacy: 'parameter' },
     ],
     omittedParameters: ['Index', 'SkipLast', 'Wait'],
     examples: [

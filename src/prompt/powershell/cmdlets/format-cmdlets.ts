@@ -40,11 +40,7 @@ export const formatCmdlets: readonly CmdletSpec[] = [
     ...takesAnyInput,
     name: 'Format-List',
     aliases: ['fl'],
-    parameters: [
-      propertyParameter,
-      { name: 'Force', type: 'switch' },
-      { name: 'AutoSize', type: 'switch', legacy: 'parameter' },
-    ],
+    parameters: [propertyParameter, { name: 'Force', type: 'switch' }],
     omittedParameters: ['GroupBy'],
     examples: ['Get-Cluster | Format-List Quarantine*'],
     run: (call) => format(call, 'list', call.values.Property ?? '*'),

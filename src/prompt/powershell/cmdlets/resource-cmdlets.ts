@@ -104,7 +104,7 @@ export const resourceCmdlets: readonly CmdletSpec[] = [
   {
     ...common,
     name: 'Start-ClusterResource',
-    parameters: [{ ...resourceName, legacy: 'list' }, clusterParameter],
+    parameters: [resourceName, clusterParameter],
     omittedParameters: ['IgnoreLocked', 'ChooseBestNode', 'Wait'],
     examples: ['Start-ClusterResource "File Share Witness"'],
     change: (call) => changeEach(call, 'ClusterResource', (name) => startResource(call, name)),

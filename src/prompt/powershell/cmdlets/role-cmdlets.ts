@@ -26,7 +26,7 @@ import {
 
 const groupName = createNameParameter('ClusterGroup');
 
-const oneGroup = { ...groupName, type: 'string', legacy: 'list' } as const;
+const oneGroup = { ...groupName, type: 'string' } as const;
 
 export const listDiskNames = (world: World): readonly string[] =>
   rows(world, 'resource').flatMap(({ name, resourceType }) => (resourceType === 'Physical Disk' ? name : []));

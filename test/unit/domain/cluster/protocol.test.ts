@@ -26,7 +26,7 @@ it('has a message for each error number that an operation declares', () => {
   expect(windowsErrorCodes).toEqual(expect.arrayContaining([...new Set(declared)]));
 });
 
-describe('the refusals that version 1.0.0 did not make', () => {
+describe('the refusals that only order an administrator’s steps', () => {
   const run = createClusterRun();
   run.do({ type: 'moveGroup', group: 'Disk Group 1', to: 'NODE2' });
   run.do({ type: 'createGroup', group: 'Spare', description: '', preferredOwners: [], owner: 'NODE1' });
@@ -43,18 +43,14 @@ describe('the refusals that version 1.0.0 did not make', () => {
     incomplete: true,
   });
   run.wait(minutes(1));
-  const { beganUnder: _version, ...earlierGoal } = run.world.goal;
-  const exempt: readonly World[] = [
-    { ...run.world, goal: earlierGoal },
-    { ...run.world, goal: { ...run.world.goal, hasEarlierLevel: true } },
-  ];
+  const inSetup: World = { ...run.world, goal: { ...run.world.goal, isInSetup: true } };
 
   it.each<Command>([
     { type: 'setQuorum', resource: 'Disk S:' },
     { type: 'setResourceProperties', resource: 'Disk S:', possibleOwners: ['NODE2'] },
     { type: 'changeResourceGroup', resource: 'App', group: 'Disk Group 1' },
-  ])('do not apply to its runs and levels: %j', (command) => {
+  ])('do not apply to setup steps: %j', (command) => {
     expect(validateCommand(run.world, command).ok).toBe(false);
-    for (const world of exempt) expect(validateCommand(world, command).ok).toBe(true);
+    expect(validateCommand(inSetup, command).ok).toBe(true);
   });
 });

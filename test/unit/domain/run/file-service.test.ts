@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   advanceWorldTo,
   type Command,
-  causeKindsByFault,
   executeCommand,
   isBackgroundEvent,
   listDowntimeRows,
@@ -11,6 +10,7 @@ import {
   type World,
 } from '#domain';
 import {
+  causeKindsByFault,
   countAllAffectedUsers,
   countUsersDown,
   isPossibleCause,

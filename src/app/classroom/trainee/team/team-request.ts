@@ -110,7 +110,7 @@ async function createSetup(
       tokens: [pin, token],
     }),
     discard() {
-      onRestart(host?.desk.getRestartState(getRestartKind(seat.settings)));
+      onRestart(host?.desk.getRestartState(getRestartKind(seat.settings, session)));
       return discardSeatFiles(storage, seat);
     },
     connect(game, { reopen, end }) {

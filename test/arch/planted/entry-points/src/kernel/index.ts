@@ -1,4 +1,3 @@
 export { hashOf } from './hash.ts';
-export * from './deprecated.ts';
 export * from './time.ts';
 export type * from './log.ts';

@@ -1,3 +1,0 @@
-import { lanes } from './deprecated.ts';
-
-export const hashOf = lanes;

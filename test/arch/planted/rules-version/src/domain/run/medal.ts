@@ -1,0 +1,1 @@
+export const beganUnder = (world: { simVersion: number }) => world.simVersion;

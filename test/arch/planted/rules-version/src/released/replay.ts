@@ -1,0 +1,1 @@
+export const isEarly = (run: { simVersion: number }) => run.simVersion < 15;

@@ -1,0 +1,114 @@
+import { describe, expect, it } from 'vitest';
+import { type Command, getYear, listIntroducedWeaknesses, listYearIncidents, proposalSpecs } from '#domain';
+import { DAY_MS, ms } from '#kernel';
+import { closeAsItStands, hadReportGrace, replayRun, withArchivedPar } from '#released';
+import {
+  createSession,
+  followHelp,
+  type SaveFile,
+  type Session,
+  saveToRecordedRun,
+  truncateRun,
+} from '#session';
+import { loadArchivedEngine } from '../../src/released/load-archive.ts';
+import { readJsonFixture } from './fixtures.ts';
+import { openSaveOrThrow, recordedVersions } from './saved-runs.ts';
+
+const loadEngine = async (rules: number) => (await loadArchivedEngine(rules)) ?? expect.fail();
+
+async function openInOwnRelease(path: string): Promise<Session> {
+  const save = readJsonFixture<SaveFile>(path);
+  const opened = (await loadEngine(save.simVersion)).openSave(save, () => null);
+  return opened.ok ? opened.value : expect.fail();
+}
+
+describe('a run that began before the handover existed', () => {
+  const weaken: Command = { type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 };
+  const listWeaknesses = (session: Session) => listIntroducedWeaknesses(session.frame().world);
+
+  it('is charged for a weakness that it introduces after the migration, and continues its command numbers', async () => {
+    const earlier = await openInOwnRelease('12/48-shared-disk.middle.json');
+    const session = await openSaveOrThrow(earlier.save());
+    session.submit(weaken);
+    expect(listWeaknesses(await openSaveOrThrow(session.save()))).toMatchObject([
+      { subject: 'EVS1', seq: earlier.log().length + 1 },
+    ]);
+  });
+
+  it('is not charged for one that it introduced before', async () => {
+    const earlier = await openInOwnRelease('12/48-shared-disk.middle.json');
+    expect(earlier.submit(weaken).ok).toBe(true);
+    const session = await openSaveOrThrow(earlier.save());
+    session.submit({ type: 'setGroupProperties', group: 'EVS1', description: 'Mail' });
+    expect(listWeaknesses(session)).toEqual([]);
+  });
+});
+
+describe('a proposal in a year from rules version 14', () => {
+  /** Plays the year with its own engine, and migrates it. */
+  async function migrateAtProposal(id: 'resetPassword' | 'cleanTapeDrive', approve?: boolean) {
+    const { level, seed } = readJsonFixture<SaveFile>('14/year-finished.json');
+    const empty = { changes: [], events: [] };
+    const quarters = [{ changes: [], events: [{ kind: 'proposal' as const }] }, empty, empty, empty];
+    const year = { ...(level.setup.year ?? expect.fail()), proposals: [id], quarters };
+    const old = (await loadEngine(14)).createSession({
+      level: { ...level, setup: { ...level.setup, year } },
+      seed,
+    });
+    while (getYear(old.frame().world).proposals.length === 0)
+      old.advanceTo(old.nextEventAt() ?? expect.fail());
+    if (approve !== undefined) old.submit({ type: 'answerProposal', proposal: id, approve });
+    return openSaveOrThrow(old.save());
+  }
+
+  function hasFaultAfterWaiting(session: Session, id: keyof typeof proposalSpecs): boolean {
+    session.advanceTo(ms(session.frame().world.now + 16 * DAY_MS));
+    return listYearIncidents(session.frame().world).some(
+      ({ faultKind }) => faultKind === proposalSpecs[id].fault,
+    );
+  }
+
+  it.each([
+    ['resetPassword', true, true],
+    ['resetPassword', false, false],
+    ['cleanTapeDrive', true, false],
+    ['cleanTapeDrive', false, true],
+  ] as const)('%s with the answer %s has the same effect before and after', async (id, approve, hasFault) => {
+    expect(hasFaultAfterWaiting(await migrateAtProposal(id, approve), id)).toBe(hasFault);
+    const open = await migrateAtProposal(id);
+    expect(getYear(open.frame().world).proposals).toMatchObject([{ state: 'open', request: {} }]);
+    expect(open.submit({ type: 'answerProposal', proposal: id, approve }).ok).toBe(true);
+    expect(hasFaultAfterWaiting(open, id)).toBe(hasFault);
+  });
+});
+
+it.each(recordedVersions.filter((version) => version !== '10'))(
+  'a case from rules version %s that was left in its wrap-up is graded by its own engine',
+  async (release) => {
+    const { level, seed, ...save } = readJsonFixture<SaveFile>(`${release}/28-the-red-light.end.json`);
+    const whole = saveToRecordedRun(save);
+    const closing = whole.entries.at(-1);
+    const isClosed = closing?.command.type === 'closeIncident';
+    const run = isClosed ? { ...truncateRun(whole, whole.entries.length - 1), now: closing.at } : whole;
+    const replayed = await replayRun(level, seed, run);
+    const { session, report } = await closeAsItStands(replayed.ok ? replayed.value : expect.fail());
+    expect([isClosed, session.log()]).toEqual([true, []]);
+    const { diagnosis: _, ...stored } = save.report ?? expect.fail();
+    expect([report, session.report()]).toEqual([stored, stored]);
+  },
+);
+
+it('a stored level whose solution no longer works takes its par from its own engine', async () => {
+  const { level, seed, report } = readJsonFixture<SaveFile>('14/14-the-wizard-does-it.end.json');
+  const withPar = await withArchivedPar(level, seed, 14);
+  expect(withPar.archivedParUserMs).toBe(report?.floorUserMs);
+  const reopened = await openSaveOrThrow(createSession({ level: withPar, seed }).save());
+  expect(followHelp(reopened).session.report()).toMatchObject({
+    outcome: 'won',
+    floorUserMs: report?.floorUserMs,
+  });
+});
+
+it('a late report counts only for a run that was cut off under rules version 14 or later', () => {
+  expect([13, 14].map(hadReportGrace)).toEqual([false, true]);
+});
