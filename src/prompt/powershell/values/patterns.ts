@@ -1,9 +1,9 @@
 // The operations that use regular expressions and wildcards.
-import { RE2JS, RE2JSException } from 're2js';
 import { createFatalError } from '../messages.ts';
 import { compileRegex, findGroup, type Regex } from '../regex/compiler.ts';
 import { type Match, Matcher } from '../regex/matcher.ts';
 import { checkLength, PsHash } from './values.ts';
+import { compileWildcard, matchesWildcard } from './wildcards.ts';
 
 export interface MatchOptions {
   readonly isCaseSensitive?: boolean;
@@ -32,28 +32,13 @@ export const escapePattern = (text: string): string =>
     character < ' ' ? JSON.stringify(character).slice(1, -1) : `\\${character}`,
   );
 
-const compileWildcard = createCache((wildcard, isCaseSensitive) => {
-  const invalid = () => createFatalError('wildcard', { text: wildcard.slice(0, 80) });
-  const toLiteral = (token: string) =>
-    `\\x{${token.codePointAt(token.length > 1 && token[0] === '`' ? 1 : 0)?.toString(16)}}`;
-  const pattern = wildcard.replaceAll(/\[((?:`.|.)(?:`.|[^\]`])*)\]|`?./gsu, (token, members?: string) => {
-    if (token === '[' || token === '`') throw invalid();
-    if (token === '*' || token === '?') return token === '*' ? '.*' : '.';
-    if (members === undefined) return toLiteral(token);
-    return `[${members.replaceAll(/(`?.)(?:-(`?.))?/gsu, (_, from, to = from) => `${toLiteral(from)}-${toLiteral(to)}`)}]`;
-  });
-  try {
-    return RE2JS.compile(`(?s)${pattern}`, isCaseSensitive ? 0 : RE2JS.CASE_INSENSITIVE);
-  } catch (error) {
-    throw error instanceof RE2JSException ? invalid() : error;
-  }
-});
+const getWildcard = createCache(compileWildcard);
 
 /** Implements `-like`, with the wildcards `*`, `?` and `[a-z]`. Pass `options` if a script supplies the text. */
 export function isLike(text: string, wildcard: string, options?: MatchOptions): boolean {
-  const expression = compileWildcard(wildcard, options?.isCaseSensitive);
+  const parts = getWildcard(wildcard, options?.isCaseSensitive);
   options?.spend(((text.length + 10) * wildcard.length) / 20);
-  return expression.matches(text);
+  return matchesWildcard(text, parts);
 }
 
 const getRegex = createCache(compileRegex);
