@@ -11,12 +11,12 @@ export const FOLDERS = {
   version: { imports: [], types: [], npm: [] },
   kernel: { imports: [], types: [], npm: ['xstate'] },
   domain: { imports: ['kernel'], types: [], npm: ['xstate', 'zod'] },
-  files: { imports: ['kernel'], types: [], npm: [] },
+  files: { imports: ['kernel'], types: [], npm: ['chardet'] },
   levels: { imports: ['domain', 'domain/selectors', 'kernel', 'i18n/languages'], types: [], npm: ['zod'] },
   prompt: {
     imports: ['domain', 'domain/selectors', 'kernel'],
     types: ['i18n/resources'],
-    npm: ['re2js', 'devalue'],
+    npm: ['devalue'],
   },
   scenarios: {
     imports: ['prompt', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],

@@ -1,3 +1,4 @@
+import { detect } from 'chardet';
 import { err, ok, type Result } from '#kernel';
 
 /**
@@ -11,73 +12,28 @@ export interface TextFileError {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+/** Detection takes about a third of a second per megabyte, so it reads only the start of a large file. */
+const MAX_SAMPLE_BYTES = 64 * 1024;
+/** `chardet` is sure of UTF-8 only after four multibyte characters, so the sample repeats a short file. */
+const SAMPLE_COPIES = 4;
+const LINE_FEED = 0x0a;
 
-/**
- * Decodes UTF-8, UTF-16 with or without a byte-order mark, and unambiguous Windows-1252. Anything else is
- * rejected rather than guessed.
- */
-export function decodeText(bytes: Uint8Array): Result<string, TextFileError> {
-  const encoding = detectEncoding(bytes);
-  const text = decodeStrictly(bytes, encoding);
-  if (text !== null) return ok(text);
-  return encoding === 'utf-8' ? decodeWestern(bytes) : encodingError(1, 1, 'UTF-16');
-}
-
-/**
- * Detects the encoding from the byte-order mark, or from a zero byte in the first character, which is ASCII
- * in all our formats.
- */
-function detectEncoding([first, second, third, fourth]: Uint8Array): Encoding {
-  const isWide = third === 0 && fourth === 0;
-  if (first === 0xff && second === 0xfe && !isWide) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
-  if (first === 0 && second !== undefined && second !== 0) return 'utf-16be';
-  return first !== undefined && first !== 0 && second === 0 && !isWide ? 'utf-16le' : 'utf-8';
-}
-
-function decodeStrictly(bytes: Uint8Array, encoding: Encoding): string | null {
+/** Decodes a file in the given encoding, or in the one that `chardet` detects. Invalid bytes become U+FFFD. */
+export function decodeText(
+  bytes: Uint8Array,
+  encoding = detect(toSample(bytes)) ?? 'ASCII',
+): Result<string, TextFileError> {
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    // To `TextDecoder`, ASCII is a name for Windows-1252. The rest of a large file is more likely UTF-8.
+    const decoder = new TextDecoder(encoding === 'ASCII' ? 'utf-8' : encoding);
+    // Unless it is streaming, Node.js 20 decodes Windows-1252 as Latin-1.
+    return ok(decoder.decode(bytes, { stream: true }) + decoder.decode());
   } catch {
-    return null;
+    return err({ line: 1, column: 1, code: 'file.encoding', params: { found: encoding } });
   }
 }
 
-/** Bytes that decode identically in the Western and Central European code pages. */
-const western: ReadonlyMap<number, string> = new Map([
-  ...([0x80, 0x82, 0x84, 0x85, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97] as const).map(
-    (byte, index) => [byte, '€‚„…‘’“”–—'.charAt(index)] as const,
-  ),
-  ...[...'\u00a0§«°»ÄÉÖÜßäéöü'].map((letter) => [letter.charCodeAt(0), letter] as const),
-]);
-
-/** Matches symbols in implausible positions, which indicate a DOS or classic Mac encoding. */
-const misplaced = /[€§”…]\p{L}|\p{L}[€§„‚]|„[^“”]*$/u;
-
-function decodeWestern(bytes: Uint8Array): Result<string, TextFileError> {
-  const parts: string[] = [];
-  let [line, column, from] = [1, 1, 0];
-  const ascii = new TextDecoder();
-  for (const [index, byte] of bytes.entries()) {
-    if (byte >= 0x80) {
-      const letter = western.get(byte);
-      if (letter === undefined) return encodingError(line, column, hexOf(byte));
-      parts.push(ascii.decode(bytes.subarray(from, index)), letter);
-      from = index + 1;
-    }
-    column = byte === 0x0a ? 1 : column + 1;
-    if (byte === 0x0a) line += 1;
-  }
-  const text = parts.join('') + ascii.decode(bytes.subarray(from));
-  const wrong = misplaced.exec(text);
-  if (wrong === null) return ok(text);
-  const before = text.slice(0, wrong.index).split('\n');
-  return encodingError(before.length, (before.at(-1) ?? '').length + 1, wrong[0].slice(0, 2));
-}
-
-const hexOf = (byte: number): string => `0x${byte.toString(16).toUpperCase()}`;
-
-function encodingError(line: number, column: number, found: string): Result<never, TextFileError> {
-  return err({ line, column, code: 'file.encoding', params: { found } });
+function toSample(bytes: Uint8Array): Uint8Array {
+  const sample = new Uint8Array(Math.min(SAMPLE_COPIES * (bytes.length + 1), MAX_SAMPLE_BYTES));
+  return sample.map((_, index) => bytes[index % (bytes.length + 1)] ?? LINE_FEED);
 }

@@ -60,20 +60,24 @@ async function importRoster(page: Page): Promise<void> {
   await page.mouse.wheel(0, 2000);
   await expect.poll(() => lastRow.evaluate(isInView)).toBe(true);
 
-  await selectFile(
-    Buffer.from(
-      `Spring term;\r\nName;Room;Email\r\nAnna;1\r\nAnna;2\r\nJörg;3;j@example.org\r\nKovaè;4`,
-      'latin1',
-    ),
-  );
-  await page.getByRole('group', { name: 'Which spelling is correct?' }).waitFor();
+  await selectFile(Buffer.from('Berg,Anna\nMiller,Tom\nLee,Kim\nHart,Eva\nLind,Max\nNowak,Jan'));
+  await page.getByRole('group', { name: 'Which of these shows the names correctly?' }).waitFor();
   expect(await button(page, /^Add \d trainees/).isDisabled()).toBe(true);
   // The question makes the dialog scroll, and must not take the table's space.
   expect((await page.locator('.roster-scroll').boundingBox())?.height).toBeGreaterThan(160);
   const [lock, add] = [page.getByText('Admit only the roster'), button(page, /^Add \d trainees/)];
   for (const control of [lock, page.locator('.roster-summary'), add])
     expect(await control.evaluate(isInView)).toBe(true);
-  await page.getByRole('radio', { name: /^Kovač/ }).check();
+
+  await selectFile(
+    Buffer.from(
+      `Spring term;\r\nName;Room;Email\r\nAnna;1\r\nAnna;2\r\nJörg;3;j@example.org\r\nKovaè;4`,
+      'latin1',
+    ),
+  );
+  await page.getByRole('rowheader', { name: 'Jörg' }).waitFor();
+  await page.getByLabel('Encoding').selectOption({ label: 'Central European (Windows)' });
+  await page.getByRole('rowheader', { name: 'Kovač' }).waitFor();
   await page.getByText('Skipped: repeated name').waitFor();
   for (const row of [4, 3, 6]) await tabAndPress(page.getByLabel(`Include row ${row}`), 'Space');
   await type(page, 'Name in row 4', NAME);

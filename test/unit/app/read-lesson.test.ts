@@ -1,3 +1,4 @@
+import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it, vi } from 'vitest';
 import { commandsToLessonSteps } from '../../../src/app/classroom/instructor/lesson-file.ts';
 import { addLessonFaults } from '../../../src/app/classroom/instructor/level-from-lesson.ts';
@@ -74,7 +75,7 @@ describe('lesson steps', () => {
 describe('lesson errors', () => {
   it.each([
     ['yaml.alias', 2, '- minute: 1\n  say: *Attention*'],
-    ['file.encoding', 1, new Uint8Array([0x50, 0x4b, 3, 4, 0, 0xff])],
+    ['file.character', 1, new Uint8Array(zipSync({ 'lesson.yaml': strToU8('[]') }, { mtime: '2024-01-01' }))],
     ['file.empty', 1, '# later'],
     ['file.deep', 1, '['.repeat(100)],
     ['value.type', 1, 'minute: 1'],

@@ -96,8 +96,8 @@ it('places a cell without a reference after an empty cell or one that has a refe
 
 it.each(Object.entries(samples))(
   'reads %s',
-  async (_, { content, names = ANNA_AND_TOM, skipped = [], asks }) => {
-    if (asks === undefined) expect(await read(content)).toEqual({ names, skipped });
+  async (_, { content, names = ANNA_AND_TOM, skipped = [], asks, encoding }) => {
+    if (asks === undefined) expect(await read(content, encoding && { encoding })).toEqual({ names, skipped });
     else await expectOneQuestion(content, asks, names);
   },
 );

@@ -1,7 +1,9 @@
 import { decodeRoster, type Encoding } from '../../../src/app/classroom/instructor/roster/roster-encoding.ts';
 
+type CodePage = Exclude<Encoding, 'detected'>;
+
 /** Encodes text in a code page by looking up each character among all one-byte and two-byte sequences. */
-function encode(text: string, encoding: Encoding): Uint8Array {
+function encode(text: string, encoding: CodePage): Uint8Array {
   const sequences = new Map<string, readonly number[]>();
   const add = (...bytes: number[]) => sequences.set(decodeRoster(Uint8Array.from(bytes), encoding), bytes);
   if (encoding === 'shift_jis') for (let pair = 0x8840; pair < 0x9900; pair++) add(pair >> 8, pair & 0xff);
@@ -21,6 +23,8 @@ export interface Sample {
   readonly skipped?: readonly string[];
   /** The setting that the importer must ask for. One of the answers must give the names. */
   readonly asks?: string;
+  /** The encoding that the instructor must select, because it is not detected. */
+  readonly encoding?: CodePage;
 }
 
 /** Invented rosters in the layouts that people and programs produce. */
@@ -174,10 +178,12 @@ Berg, Anna\t3/2/26, 9:01 AM\ta@example.com\tAttendee\nTom Miller (Guest)\t3/2/26
   'Polish in Windows-1250': {
     content: encode('Imię;Nazwisko\nŁukasz;Wałęsa', 'windows-1250'),
     names: ['Łukasz Wałęsa'],
+    encoding: 'windows-1250',
   },
   'Czech in Windows-1250': {
     content: encode('Jiří Dvořák\nAleš Novák', 'windows-1250'),
     names: ['Jiří Dvořák', 'Aleš Novák'],
+    encoding: 'windows-1250',
   },
   'Turkish in Windows-1254': {
     content: encode('Adı;Soyadı\nAyşe;Yıldız\nİlker;Çağlar', 'windows-1254'),
@@ -187,9 +193,21 @@ Berg, Anna\t3/2/26, 9:01 AM\ta@example.com\tAttendee\nTom Miller (Guest)\t3/2/26
     content: encode('Фамилия;Имя\nПетров;Иван', 'windows-1251'),
     names: ['Иван Петров'],
   },
-  'Japanese in Shift-JIS': { content: encode('氏名\n山田 太郎', 'shift_jis'), names: ['山田 太郎'] },
-  'German from a Mac': { content: encode('Name\rJörg Müller\r', 'macintosh'), names: ['Jörg Müller'] },
-  'German from MS-DOS': { content: encode('Name\nJörg Müller', 'ibm850'), names: ['Jörg Müller'] },
+  'Japanese in Shift-JIS': {
+    content: encode('氏名\n山田 太郎', 'shift_jis'),
+    names: ['山田 太郎'],
+    encoding: 'shift_jis',
+  },
+  'German from a Mac': {
+    content: encode('Name\rJörg Müller\r', 'macintosh'),
+    names: ['Jörg Müller'],
+    encoding: 'macintosh',
+  },
+  'German from MS-DOS': {
+    content: encode('Name\nJörg Müller', 'ibm850'),
+    names: ['Jörg Müller'],
+    encoding: 'ibm850',
+  },
   'UTF-16 without a byte-order mark': {
     content: utf16('Łukasz Nowak\n').subarray(2),
     names: ['Łukasz Nowak'],
@@ -197,7 +215,7 @@ Berg, Anna\t3/2/26, 9:01 AM\ta@example.com\tAttendee\nTom Miller (Guest)\t3/2/26
   'an encoding that the words do not decide': {
     content: encode('Name\nIvan Kovač', 'windows-1250'),
     names: ['Ivan Kovač'],
-    asks: 'encoding',
+    encoding: 'windows-1250',
   },
   'two name columns without a header': { content: 'Berg,Anna\nMiller,Tom', asks: 'columns' },
   'names and companies without a header': {

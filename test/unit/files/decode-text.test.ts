@@ -63,19 +63,38 @@ describe('reads the same content for every supported encoding and line ending', 
   });
 });
 
-describe('rejects an ambiguous encoding and reports the position', () => {
+describe.each(Object.entries(encodings))('a short file in %s', (_name, encode) => {
   it.each([
-    ['Cyrillic in Windows-1251', bytes('a: 1\nb: ', [0xcf, 0xf0, 0xe8]), [2, 4, '0xCF']],
-    ['a DOS umlaut', bytes('K', [0x94], 'nig'), [1, 2, '”n']],
-    ['a DOS umlaut at the start of a word', bytes('b: ', [0x84], 'ndern'), [1, 4, '„n']],
-    ['German in Mac OS Roman', bytes('Stra', [0xa7], 'e'), [1, 4, 'a§']],
-    ['a byte that could be a French or Czech letter', bytes('tr', [0xe8], 's'), [1, 3, '0xE8']],
-    ['truncated UTF-16', Uint8Array.of(0xff, 0xfe, 0x61, 0, 0x62), [1, 1, 'UTF-16']],
-  ])('%s', (_name, input, [line, column, found]) => {
-    expect(decodeText(input)).toEqual({
-      ok: false,
-      error: { line, column, code: 'file.encoding', params: { found } },
-    });
+    'Première',
+    'title: Première journée\n',
+    'title: Schulung München\n',
+    'title: Día 1, introducción\nactivities:\n  - lab: 01-first-cluster\n',
+    '- minute: 1\n  say: Tom’s introduction to the cluster\n',
+    'Name\r\nJens Müller\r\nSven Schneider\r\nSteffen Richter\r\n',
+  ])('is read as %j', (text) => {
+    expect(decodeText(encode(text))).toEqual({ ok: true, value: text });
+  });
+});
+
+it('reads UTF-8 whose first accent follows a long stretch of ASCII', () => {
+  const text = `${'the cluster\n'.repeat(20_000)}Müller`;
+  expect(decodeText(bytes(text))).toEqual({ ok: true, value: text });
+});
+
+it('uses the given encoding instead of the detected one', () => {
+  expect(decodeText(bytes('Kova', [0xe8]), 'windows-1250')).toEqual({ ok: true, value: 'Kovač' });
+});
+
+it('reports the position at which a file is damaged', () => {
+  const text = decodeText(encodeUtf16('\ufeffa: 1\nb: 23').subarray(0, -1));
+  expect(text.ok && parseYaml(text.value, 'a.yaml').problems).toMatchObject([
+    { code: 'file.damaged', line: 2, column: 5 },
+  ]);
+});
+
+it('names an encoding that cannot be decoded', () => {
+  expect(decodeText(bytes('a'), 'UTF-32LE')).toMatchObject({
+    error: { code: 'file.encoding', params: { found: 'UTF-32LE' } },
   });
 });
 

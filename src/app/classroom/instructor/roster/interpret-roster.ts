@@ -2,7 +2,7 @@ import { err, ok, type Result } from '#kernel';
 import { hasSeveralWords, hasText, looksLikeName } from './name-text.ts';
 import { findKnownHeaderRow, proposeColumns, proposeHeaderRows, scoreHeader } from './propose-layout.ts';
 import type { DetailColumns } from './roster-details.ts';
-import { decodeRoster, type Encoding, proposeEncodings } from './roster-encoding.ts';
+import { decodeRoster, type Encoding } from './roster-encoding.ts';
 import { type Layout, listNames, type RosterRow, readRows } from './roster-rows.ts';
 import {
   BYTES_PER_MB,
@@ -30,7 +30,7 @@ export type RosterChoices = Partial<RosterSettings> & { readonly detailColumns?:
 /** This many uniform rows after the last name come from a formula that was filled down. */
 const MIN_FILLER_ROWS = 20;
 
-const ambiguousSettings = ['sheet', 'encoding', 'headerRow', 'columns'] as const;
+const ambiguousSettings = ['sheet', 'headerRow', 'columns'] as const;
 type AmbiguousSetting = (typeof ambiguousSettings)[number];
 
 /** Asks for a setting whose plausible values give different names. */
@@ -84,14 +84,8 @@ export function changeChoices(choices: RosterChoices, change: RosterChoices): Ro
 }
 
 function applyChoices(source: RosterSource, choices: RosterChoices, sheets: readonly number[]) {
-  const encodings = source.kind === 'bytes' ? proposeEncodings(source.bytes) : [];
-  const { sheet = sheets[0] ?? 0, encoding = encodings[0] ?? 'utf-8', reordersNames = true } = choices;
-  const text =
-    source.kind === 'bytes'
-      ? decodeRoster(source.bytes, encoding)
-      : source.kind === 'text'
-        ? source.text
-        : '';
+  const { sheet = sheets[0] ?? 0, encoding = 'detected', reordersNames = true } = choices;
+  const text = getText(source, encoding);
   const { separator = proposeSeparator(text) } = choices;
   const table = toTable(
     source.kind === 'workbook' ? ok(source.sheets[sheet]?.rows ?? []) : readText(text, separator),
@@ -105,8 +99,15 @@ function applyChoices(source: RosterSource, choices: RosterChoices, sheets: read
   return {
     settings,
     rows: table.ok ? readTable(table.value, cells.length, settings) : table,
-    proposals: { sheet: sheets, encoding: encodings, headerRow: headerRows, columns: columnSets },
+    proposals: { sheet: sheets, headerRow: headerRows, columns: columnSets },
   };
+}
+
+function getText(source: RosterSource, encoding: Encoding): string {
+  if (source.kind === 'workbook') return '';
+  return source.kind === 'text' || encoding === 'detected'
+    ? source.text
+    : decodeRoster(source.bytes, encoding);
 }
 
 const readText = (text: string, separator: Separator): Result<readonly SourceRow[], RosterError> =>

@@ -1,5 +1,5 @@
+import { decodeText } from '#files';
 import { err, ok, type Result } from '#kernel';
-import { decodeRoster, proposeEncodings } from './roster-encoding.ts';
 import { BYTES_PER_MB, type RosterError, type RosterSource, rosterLimits } from './roster-source.ts';
 
 const ZIP_SIGNATURE = [0x50, 0x4b, 0x03, 0x04];
@@ -24,9 +24,11 @@ export async function readRosterFile(file: File): Promise<Result<RosterSource, R
       const sheets = await readWorkbook(bytes).catch(() => err('damagedWorkbook' as const));
       return sheets.ok ? ok({ kind: 'workbook', sheets: sheets.value }) : fail(sheets.error);
     }
-    const text = decodeRoster(bytes, proposeEncodings(bytes)[0] ?? 'utf-8');
+    const decoded = decodeText(bytes);
+    if (!decoded.ok) return fail('format');
+    const text = decoded.value;
     const isBinary = (text.match(CONTROL_CHARACTER)?.length ?? 0) > MAX_CONTROL_CHARACTERS;
-    return isBinary || NOT_A_TABLE.test(text) ? fail('format') : ok({ kind: 'bytes', bytes });
+    return isBinary || NOT_A_TABLE.test(text) ? fail('format') : ok({ kind: 'bytes', bytes, text });
   } catch {
     return fail('unreadable');
   }

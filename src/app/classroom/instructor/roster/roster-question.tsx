@@ -15,19 +15,15 @@ export function QuestionField(props: {
   const { t } = useTranslation('roster');
   const { setting, options } = props.question;
   const sheets = props.source.kind === 'workbook' ? props.source.sheets : [];
-  const describe = ({ sheet, encoding, headerRow, columns = [] }: RosterChoices) => {
+  const describe = ({ sheet, headerRow, columns = [] }: RosterChoices) => {
     const { name, isHidden } = sheets[sheet ?? -1] ?? {};
     if (name !== undefined) return isHidden ? t('hiddenSheet', { name }) : name;
-    if (encoding !== undefined) return t(`encoding.${encoding}`);
     if (headerRow !== undefined) return t('question.firstRow', { row: headerRow + 1 });
     return t('question.columnList', {
       count: columns.length,
       columns: columns.map(formatColumn).join(' + '),
     });
   };
-  const nameSets = options.map(({ names }) => new Set(names));
-  // Only names that depend on the encoding help to choose it.
-  const isUseful = (name: string) => setting !== 'encoding' || nameSets.some((set) => !set.has(name));
   return (
     <div className="app-notice">
       <RadioGroupField
@@ -37,7 +33,7 @@ export function QuestionField(props: {
           id: index,
           label: (
             <>
-              {names.filter(isUseful).slice(0, EXAMPLE_COUNT).join(' · ')}{' '}
+              {names.slice(0, EXAMPLE_COUNT).join(' · ')}{' '}
               <span className="class-quiet roster-answer">{describe(choice)}</span>
             </>
           ),

@@ -11,7 +11,8 @@ export interface Sheet {
 /** A roster before any setting is applied: pasted text, a text file or a workbook. */
 export type RosterSource =
   | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'bytes'; readonly bytes: Uint8Array }
+  /** `text` is the file in its detected encoding. */
+  | { readonly kind: 'bytes'; readonly bytes: Uint8Array; readonly text: string }
   | { readonly kind: 'workbook'; readonly sheets: readonly Sheet[] };
 
 /** Why a roster cannot be read. */
