@@ -13,6 +13,7 @@ import { type CoursePlan, coursePlanSchema, plannedActivitySchemas } from './cou
 interface ParsedFile {
   readonly value: unknown;
   readonly problems: readonly LevelError[];
+  readonly warnings: readonly LevelError[];
   readonly locate: (path: LevelValuePath) => SourceLocation;
 }
 
@@ -45,5 +46,6 @@ export function readPlan(file: ParsedFile, language: string): Result<CoursePlan,
     parseWithSchema(plannedActivitySchemas[kind], activity, ['lesson', 'activities', index], errors);
   }
   const plan = errors.list.length > 0 ? null : parseWithSchema(coursePlanSchema, value, ['lesson'], errors);
-  return plan === null ? err(errors.list) : ok(plan);
+  // A warning can name the cause of an error, as when a title is missing because it starts with `#`.
+  return plan === null ? err([...errors.list, ...file.warnings]) : ok(plan);
 }

@@ -28,6 +28,8 @@ export interface PackageContent extends Pick<LmsPackageConfig, 'levels' | 'exam'
   readonly titles: Readonly<Record<string, string>>;
   /** The parts of a plan that the package omits or changes. */
   readonly notes?: readonly string[];
+  /** Likely mistakes in a plan file. */
+  readonly warnings?: readonly LevelError[];
 }
 
 type ContentResult = Result<PackageContent, UsageError | readonly LevelError[]>;
@@ -133,5 +135,5 @@ function readPlanContent(path: string, moduleIds: readonly string[]): ContentRes
     .replace(/\.ya?ml$/i, '')
     .replace(/[^\w-]+/g, '-');
   const outline = { titles, steps: [...steps], labs };
-  return ok({ id, levels: Object.keys(labs), exam: null, titles, outline, notes });
+  return ok({ id, levels: Object.keys(labs), exam: null, titles, outline, notes, warnings: file.warnings });
 }

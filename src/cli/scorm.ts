@@ -31,7 +31,8 @@ export async function runScormCommand(name: string, options: ScormOptions, outpu
     return 'message' in content.error
       ? reportUsageError(output, content.error)
       : reportLevelErrors(output, content.error);
-  const { id, titles, notes = [], ...parts } = content.value;
+  const { id, titles, notes = [], warnings = [], ...parts } = content.value;
+  reportLevelErrors(output, warnings);
   const problem = findUsageError(content.value, options);
   if (problem !== null) return reportUsageError(output, problem);
   const { version, language, passMark, oneSitting, grading } = options;

@@ -23,14 +23,25 @@ export function describeLevelError(
   const { format } = error.params;
   const example = typeof format === 'string' ? translate(`levels-schema:format.${format}`, {}) : '';
   const reason = error.because === undefined ? '' : describeReason(error.because, translate);
-  const params = { reason, ...error.params, example };
+  const decimal = error.code === 'value.number' ? findDecimalComma(error.params) : null;
+  const params = { reason, ...error.params, ...decimal, example };
   // Some codes have a message for each cause. If no device is in the way, the rack is not tall enough.
-  const cause = error.code === 'device.place' && error.params.other === '' ? 'aboveRack' : error.params.cause;
+  const cause =
+    error.code === 'device.place' && error.params.other === ''
+      ? 'aboveRack'
+      : (decimal ?? error.params).cause;
   const variant = cause === undefined ? '' : `.${cause}`;
   return {
     message: translate(`levels-schema:error.${error.code}${variant}.message`, params),
     remedy: translate(`levels-schema:error.${error.code}${variant}.remedy`, params),
   };
+}
+
+/** Recognizes a number such as 1,5. Whole numbers have a `min`, and 1,500 could have a thousands separator. */
+function findDecimalComma({ found, min }: Readonly<Record<string, string | number>>) {
+  const text = String(found);
+  const isDecimal = min === undefined && /^-?(?:0,\d+|\d+,\d{1,2})$/.test(text);
+  return isDecimal ? { cause: 'decimalComma', meant: text.replace(',', '.') } : null;
 }
 
 /** Localizes a level validation finding and identifies the run in which it occurred. */

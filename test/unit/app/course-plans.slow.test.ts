@@ -47,7 +47,8 @@ const read = (content: string | Uint8Array<ArrayBuffer>, language = 'en') =>
 async function readValid(content: string | Uint8Array<ArrayBuffer>, language = 'en'): Promise<CoursePlan> {
   const plan = await read(content, language);
   if (!plan.ok) throw new Error(JSON.stringify(plan.error));
-  return plan.value;
+  expect(plan.value.warnings).toEqual([]);
+  return plan.value.plan;
 }
 
 const create = (plan: CoursePlan) =>
@@ -227,6 +228,12 @@ it('starting an activity opens the optional labs that follow it, unless they hav
 describe('a plan file', () => {
   const withActivity = (activity: string) =>
     `title: Prüfung\nactivities:\n  - lab: 01-first-cluster\n  - ${activity}\n`;
+
+  it('gets a warning if a # cuts off its title', async () => {
+    expect(await read('title: Class #2 workshop\nactivities: [{ lab: 01-first-cluster }]')).toMatchObject({
+      value: { plan: { title: 'Class' }, warnings: [{ code: 'yaml.comment', line: 1 }] },
+    });
+  });
 
   it('can be saved as UTF-16 with Windows line endings', async () => {
     const text = withActivity('{ exam: planning, start: 09:30 }');

@@ -3,13 +3,14 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readLearningModules } from '#courseware';
+import { formatLevelError } from '#courseware/errors';
 import { selectSteps } from '../../../src/app/platform/progress/learning-path.ts';
 import { findPackageContent } from '../../../src/cli/scorm-content.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'scorm-plan-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function readPlan(text: string) {
+function readPlan(text: string | Uint8Array) {
   const path = join(folder, 'my plan.yaml');
   writeFileSync(path, text);
   return findPackageContent(path);
@@ -70,4 +71,32 @@ it.each([
   ['{ exam: clusters-in-brief }', { message: expect.stringContaining('no graded lab') }],
 ])('rejects a plan with only %s', (activity, error) => {
   expect(readPlan(`title: Plan\nactivities:\n  - ${activity}\n`)).toMatchObject({ ok: false, error });
+});
+
+const ONE_LAB = 'activities:\n  - lab: 01-first-cluster\n';
+
+function describeErrors(text: string): string {
+  const content = readPlan(text);
+  return content.ok || 'message' in content.error ? '' : content.error.map(formatLevelError).join('\n');
+}
+
+it('reads a plan in Windows-1252 with its accents', () => {
+  const content = readPlan(Buffer.from(`title: Première journée\n${ONE_LAB}`, 'latin1'));
+  expect(content).toMatchObject({ value: { titles: { en: 'Première journée' }, warnings: [] } });
+});
+
+it('warns about a # that cuts off a value', () => {
+  expect(readPlan(`title: Class #2 workshop\n${ONE_LAB}`)).toMatchObject({
+    value: { warnings: [{ code: 'yaml.comment', line: 1, params: { lost: '#2 workshop' } }] },
+  });
+  expect(describeErrors(`title: #2\n${ONE_LAB}`)).toContain('"#2" is interpreted as a comment');
+});
+
+it.each([
+  ['weight: 1,5', 'decimal separator: 1.5.'],
+  ['weight: 0,125', 'decimal separator: 0.125.'],
+  ['weight: 50%', 'without a unit'],
+  ['attempts: 1,5', 'whole number'],
+])('explains how to write %s', (line, remedy) => {
+  expect(describeErrors(`title: Plan\n${ONE_LAB}    ${line}\n`)).toContain(remedy);
 });

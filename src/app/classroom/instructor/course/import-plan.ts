@@ -1,7 +1,7 @@
 import { moduleIndex } from 'virtual:learning-path';
 import { type CourseCatalog, type CoursePlan, type PlannedLab, readPlan } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
-import { err, findClosestMatch, type Result } from '#kernel';
+import { err, findClosestMatch, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
   type LevelError,
@@ -21,13 +21,19 @@ export interface PlanContext {
   readonly loadLevel: (id: string) => Promise<CompiledLevel | null>;
 }
 
+export interface ImportedPlan {
+  readonly plan: CoursePlan;
+  /** Likely mistakes in the file, such as a `#` that cuts off a title. */
+  readonly warnings: readonly LevelError[];
+}
+
 const idsOf = (list: readonly { readonly id: string }[]) => list.map(({ id }) => id);
 
 /** Reads a plan file, and checks that its modules, levels, exams, topics and fault targets exist. */
 export async function importPlan(
   source: File,
   context: PlanContext,
-): Promise<Result<CoursePlan, readonly LevelError[]>> {
+): Promise<Result<ImportedPlan, readonly LevelError[]>> {
   const file = await parseYamlUpload(source);
   const plan = readPlan(file, context.language);
   if (!plan.ok) return plan;
@@ -59,7 +65,10 @@ export async function importPlan(
         report,
       );
   }
-  return report.errors.list.length > 0 ? err(report.errors.list) : plan;
+  const { warnings } = file;
+  return report.errors.list.length > 0
+    ? err([...report.errors.list, ...warnings])
+    : ok({ plan: plan.value, warnings });
 }
 
 /** Reports invalid faults, and returns the steps with their targets spelled as in the level. */

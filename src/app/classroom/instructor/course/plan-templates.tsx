@@ -15,7 +15,7 @@ import { SectionCard } from '../../../shell/controls/card.tsx';
 import { InputField, SelectField } from '../../../shell/controls/field.tsx';
 import { FileProblemList } from '../file-problem-list.tsx';
 import { useLevelChoices } from '../level-choices.ts';
-import { importPlan } from './import-plan.ts';
+import { type ImportedPlan, importPlan } from './import-plan.ts';
 import { listBuiltInPlans } from './plan-file.ts';
 import { planExam, planLab } from './suggested-settings.ts';
 
@@ -94,6 +94,11 @@ function PlanFileField({
   } = useTranslation('courses');
   const { storage } = useServices();
   const [errors, setErrors] = useState<readonly LevelError[]>([]);
+  const [doubtful, setDoubtful] = useState<ImportedPlan | null>(null);
+  const accept = ({ plan }: ImportedPlan) => {
+    setDoubtful(null);
+    onPlan(plan);
+  };
   const read = async (input: HTMLInputElement) => {
     const [file] = input.files ?? [];
     if (file === undefined) return;
@@ -103,7 +108,8 @@ function PlanFileField({
     // Allow the same file to be selected again after it has been corrected.
     input.value = '';
     setErrors(plan.ok ? [] : plan.error);
-    if (plan.ok) onPlan(plan.value);
+    if (plan.ok && plan.value.warnings.length === 0) accept(plan.value);
+    else setDoubtful(plan.ok ? plan.value : null);
   };
   return (
     <>
@@ -116,6 +122,12 @@ function PlanFileField({
       {errors.length > 0 && (
         <div className="app-notice lesson-problems" data-kind="error">
           <FileProblemList title={t('plan.errors')} problems={errors} />
+        </div>
+      )}
+      {doubtful !== null && (
+        <div className="app-notice lesson-problems">
+          <FileProblemList title={t('plan.warnings')} problems={doubtful.warnings} />
+          <ActionButton onPress={() => accept(doubtful)}>{t('plan.importAnyway')}</ActionButton>
         </div>
       )}
     </>
