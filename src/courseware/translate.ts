@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInstance, type i18n as I18n, type Resource } from 'i18next';
 import type { Namespace, Translate } from '#i18n';
@@ -35,10 +35,12 @@ export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'year',
 ];
 
-/** Reads namespaces in every language from the locale files. */
+/** Reads namespaces in every language from the locale files. A translation can lack some files. */
 export function readMessages(namespaces: readonly Namespace[]): Resource {
-  const read = (language: string, namespace: Namespace) =>
-    JSON.parse(readFileSync(join(productRoot, 'src/i18n/locales', language, `${namespace}.json`), 'utf8'));
+  const read = (language: string, namespace: Namespace) => {
+    const path = join(productRoot, 'src/i18n/locales', language, `${namespace}.json`);
+    return language === 'en' || existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
+  };
   return Object.fromEntries(
     translatedLanguageIds.map((language) => [
       language,
@@ -52,7 +54,7 @@ export function createI18n(resources: Resource): I18n {
   const i18n = createInstance();
   void i18n.init({
     resources,
-    fallbackLng: false,
+    fallbackLng: 'en',
     appendNamespaceToMissingKey: true,
     nsSeparator: ':',
     keySeparator: '.',

@@ -1,7 +1,7 @@
 import i18next, { type i18n as I18n, type TFunction } from 'i18next';
-import { getLanguageById, type Language, type LanguageId } from './languages.ts';
+import { getLanguageById, isPartlyTranslated, type Language, type LanguageId } from './languages.ts';
 import { listNamespaces, loadNamespace } from './load-language.ts';
-import type { Namespace, Resources } from './resources.ts';
+import type { MessageTree, Namespace, Resources } from './resources.ts';
 import { withTextCache } from './text-cache.ts';
 import type { TranslationPart } from './translation-parts.ts';
 
@@ -35,7 +35,7 @@ export async function initI18n(language: LanguageId, contentLoader?: ContentLoad
   loadContent = contentLoader;
   await i18next.init({
     lng: getLanguageById(language).tag,
-    fallbackLng: false,
+    fallbackLng: 'en',
     load: 'currentOnly',
     defaultNS: 'common',
     ns: [],
@@ -100,17 +100,33 @@ export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]
 ) as never;
 
 async function addRequiredNamespaces(language: LanguageId): Promise<void> {
+  const namespaces = [...requiredParts].flatMap(listNamespaces);
+  await Promise.all(namespaces.map((namespace) => addNamespace(language, namespace)));
+}
+
+/** Adds a namespace. Only a partly translated language downloads the English text as well. */
+async function addNamespace(language: LanguageId, namespace: string): Promise<void> {
   const { tag } = getLanguageById(language);
-  const isMissing = (namespace: string) => !i18next.hasResourceBundle(tag, namespace);
-  await Promise.all(
-    [...requiredParts]
-      .flatMap(listNamespaces)
-      .filter(isMissing)
-      .map(async (namespace) => {
-        const messages = await loadNamespace(language, namespace);
-        if (!isMissing(namespace)) return;
-        bundleCount += 1;
-        i18next.addResourceBundle(tag, namespace, messages, false, false, { skipCopy: true });
-      }),
-  );
+  if (i18next.hasResourceBundle(tag, namespace)) return;
+  const isPartial = isPartlyTranslated(language);
+  const [messages] = await Promise.all([
+    loadNamespace(language, namespace),
+    isPartial && addNamespace('en', namespace),
+  ]);
+  if (i18next.hasResourceBundle(tag, namespace)) return;
+  bundleCount += 1;
+  if (isPartial) addPartialBundle(i18next, tag, namespace, messages);
+  else i18next.addResourceBundle(tag, namespace, messages, false, false, { skipCopy: true });
+}
+
+/** Fills a translation's gaps with English, for code such as the glossary that reads a whole bundle. */
+export function addPartialBundle(
+  instance: I18n,
+  tag: string,
+  namespace: string,
+  messages: MessageTree,
+): void {
+  const english = instance.getResourceBundle('en', namespace);
+  instance.addResourceBundle(tag, namespace, english, false, false, { silent: true });
+  instance.addResourceBundle(tag, namespace, messages, true, true);
 }

@@ -8,8 +8,8 @@ interface LanguageDefinition {
 
 interface TranslatedLanguage extends LanguageDefinition {
   /**
-   * Whether all built-in levels, modules, tasks and questions must have text in this language. If not, the
-   * untranslated ones appear in English. The interface must always be translated completely.
+   * Whether the interface and all built-in levels, modules, tasks and questions must have text in this
+   * language. If not, untranslated text appears in English.
    */
   readonly hasAllContent: boolean;
 }
@@ -56,6 +56,10 @@ export const translatedLanguageIds: readonly TranslatedLanguageId[] = translated
 export const contentLanguageIds: readonly ContentLanguageId[] = translatedLanguages.flatMap((row) =>
   row.hasAllContent ? row.id : [],
 );
+
+/** Whether a language can lack text, and therefore needs the English text too. */
+export const isPartlyTranslated = (id: string): boolean =>
+  translatedLanguages.some((row: TranslatedLanguage) => row.id === id && !row.hasAllContent);
 
 /** Returns the language with this ID, falling back to English. */
 export function getLanguageById(id: string): Language {

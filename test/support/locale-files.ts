@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { createI18n } from '#courseware/translate';
 import type { Namespace, Resources } from '#i18n';
-import { type TranslatedLanguageId, translatedLanguageIds } from '#i18n/languages';
+import { isPartlyTranslated, type TranslatedLanguageId, translatedLanguageIds } from '#i18n/languages';
 
 const locales = new URL('../../src/i18n/locales/', import.meta.url);
 
@@ -12,9 +13,18 @@ export function listLocaleFiles(language: string): readonly string[] {
   return readdirSync(new URL(`${language}/`, locales)).sort();
 }
 
-/** Reads one locale file. The locale parity test ensures that its keys match the English file. */
+/** Reads one locale file as it is. A missing file has no keys. */
+export function readTranslatedKeys(language: string, name: Namespace): object {
+  const file = new URL(`${language}/${name}.json`, locales);
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
+}
+
+/** Reads one locale file, with English for whatever a partly translated language lacks. */
 export function readLocaleFile<N extends Namespace>(language: string, name: N): Resources[N] {
-  return JSON.parse(readFileSync(new URL(`${language}/${name}.json`, locales), 'utf8'));
+  const base = readTranslatedKeys(isPartlyTranslated(language) ? 'en' : language, name);
+  return createI18n({ [language]: { [name]: base } })
+    .addResourceBundle(language, name, readTranslatedKeys(language, name), true, true)
+    .getResourceBundle(language, name);
 }
 
 /** Creates a value for each language. */

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { type Language, languages, type Namespace } from '#i18n';
-import { listLocaleFiles, localeFolders, readLocaleFile } from '../../support/locale-files.ts';
+import { isPartlyTranslated } from '#i18n/languages';
+import {
+  listLocaleFiles,
+  localeFolders,
+  readLocaleFile,
+  readTranslatedKeys,
+} from '../../support/locale-files.ts';
 
 const realLanguages = languages.filter(({ isForTests }) => !isForTests);
 const files = listLocaleFiles('en');
@@ -38,7 +44,12 @@ function getRequiredStrings(english: ReadonlyMap<string, string>, tag: string): 
 }
 
 /** Compares a translation file with the English file and returns one message per problem. */
-function findProblems(translation: object, english: object, tag: string): readonly string[] {
+function findProblems(
+  translation: object,
+  english: object,
+  tag: string,
+  isPartial = false,
+): readonly string[] {
   const texts = flatten(translation);
   const required = getRequiredStrings(flatten(english), tag);
   const problems = [...texts.keys()]
@@ -48,6 +59,7 @@ function findProblems(translation: object, english: object, tag: string): readon
     const text = texts.get(key);
     // In some languages, the singular also covers 0 or 21, and so needs the count that English can omit.
     const allowed = [model, required.get(key.replace(/_one$/, '_other')) ?? model].map(placeholders);
+    if (text === undefined && isPartial) continue;
     if (text === undefined) problems.push(`${key} is missing`);
     else if (text.trim() === '') problems.push(`${key} is empty`);
     else if (!allowed.includes(placeholders(text))) problems.push(`${key} has mismatched placeholders`);
@@ -60,6 +72,10 @@ describe('languages', () => {
     expect(localeFolders).toEqual(realLanguages.map(({ id }) => id).sort());
   });
 
+  it.each(['en', 'de'])('%s must be complete', (id) => {
+    expect(isPartlyTranslated(id)).toBe(false);
+  });
+
   it.each(realLanguages)('$id is a language code without a region', ({ id }) => {
     expect(new Intl.Locale(id).language).toBe(id);
   });
@@ -67,12 +83,18 @@ describe('languages', () => {
 
 describe.each(realLanguages)('translations for $id', ({ id, tag }: Language) => {
   it('are in the same files as the English ones', () => {
-    expect(listLocaleFiles(id)).toEqual(files);
+    const own = listLocaleFiles(id);
+    expect(own).toEqual(files.filter((file) => !isPartlyTranslated(id) || own.includes(file)));
   });
 
   it.each(files)(`${id}/%s has the same keys and placeholders as the English file`, (file) => {
     const name = file.replace(/\.json$/, '') as Namespace;
-    const problems = findProblems(readLocaleFile(id, name), readLocaleFile('en', name), tag);
+    const problems = findProblems(
+      readTranslatedKeys(id, name),
+      readLocaleFile('en', name),
+      tag,
+      isPartlyTranslated(id),
+    );
     expect(problems.map((problem) => `${id}/${file}: ${problem}`)).toEqual([]);
   });
 });
@@ -90,6 +112,13 @@ describe('translation check', () => {
       'title is missing',
       'rack.units_one is empty',
       'rack.units_other has mismatched placeholders',
+    ]);
+  });
+
+  it('lets a partial translation omit keys, but checks those that it has', () => {
+    expect(findProblems({ titel: 'Titre', title: 'Titre' }, english, 'fr', true)).toEqual([
+      'unexpected key titel',
+      'title has mismatched placeholders',
     ]);
   });
 
