@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { ApiCall } from '#api';
 import type { ClassRecord, Gradebook } from '#classroom';
@@ -41,11 +42,14 @@ export class Instructor {
     return this.get(`classes/${id}/gradebook`);
   }
 
-  async download({ id }: ClassRecord): Promise<Uint8Array> {
-    const archive = await createArchive(this.api, id, {
-      onProgress() {},
-      signal: new AbortController().signal,
-    });
+  async download(record: ClassRecord): Promise<Uint8Array> {
+    let pending = 0;
+    const onPending = (count: number) => {
+      pending = count;
+    };
+    const { signal } = new AbortController();
+    const archive = await createArchive(this.api, record.id, { onProgress() {}, onPending, signal });
+    if (pending > 0) return setTimeout(200).then(() => this.download(record));
     return new Uint8Array(await ((archive.ok && archive.value) || expect.fail()).file.arrayBuffer());
   }
 

@@ -6,7 +6,7 @@ import type { InstructorApi } from './instructor-api.ts';
 
 const POLL_MS = 500;
 
-interface DeskListener {
+export interface DeskListener {
   /** Called after each request, with null if it succeeded. */
   readonly onProblem: (problem: ApiError | null) => void;
   readonly onState?: (state: NonNullable<SeatLog['state']>) => void;

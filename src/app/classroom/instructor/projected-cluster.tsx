@@ -1,20 +1,19 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { t as anyText } from '#i18n';
-import type { Session } from '#session';
+import { ok } from '#kernel';
 import { getRunDisclosure } from '../../game/run-disclosure.ts';
 import { rejectObserver, wrapSession } from '../../game/wrap-session.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
+import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { ReadOnlyRoom } from '../../play/rack-room/read-only-room.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
-import { followDesk } from './follow-desk.ts';
+import { type DeskListener, followDesk } from './follow-desk.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
-
-const RETRY_MS = 2000;
 
 /** Selects a desk by its number. An empty value selects none. */
 export function ProjectedDeskField(props: {
@@ -64,28 +63,16 @@ export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
 /** Replays a desk's run and keeps it current. The session rejects commands. */
 function useFollowedSession(seatId: string) {
   const api = useInstructorApi();
-  const [session, setSession] = useState<Session | null>(null);
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  useEffect(() => {
-    let isActive = true;
-    let stop = () => {};
-    const connect = async () => {
-      const replayed = await replaySeatAttempt(api, seatId);
-      if (!isActive) return;
-      setProblem(replayed.ok ? null : replayed.error);
-      if (!replayed.ok) {
-        const timer = setTimeout(() => void connect(), RETRY_MS);
-        stop = () => clearTimeout(timer);
-        return;
-      }
-      stop = followDesk(api, replayed.value, { onProblem: setProblem, onDiverged: () => void connect() });
-      setSession(wrapSession(replayed.value.session, { submit: rejectObserver }));
-    };
-    void connect();
-    return () => {
-      isActive = false;
-      stop();
-    };
-  }, [api, seatId]);
-  return { session, problem };
+  const [followProblem, onProblem] = useState<ApiError | null>(null);
+  // Following a desk changes its session, so a cached one cannot be used again.
+  const { data, problem, refresh } = useApiQuery([useId(), seatId], async () => {
+    const replayed = await replaySeatAttempt(api, seatId);
+    if (!replayed.ok) return replayed;
+    return ok({
+      follow: (listener: DeskListener) => followDesk(api, replayed.value, listener),
+      session: wrapSession(replayed.value.session, { submit: rejectObserver }),
+    });
+  });
+  useEffect(() => data?.follow({ onProblem, onDiverged: refresh }), [data, refresh]);
+  return { session: data?.session ?? null, problem: problem ?? followProblem };
 }

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { ApiCall } from '#api';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
+import { useRetry } from '../../platform/api/use-polling.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ModalDialog } from '../../shell/controls/dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
-import { waitForResults } from './wait-for-results.ts';
 
 /** An export that takes less time than this shows no dialog box. */
 const DIALOG_DELAY_MS = 700;
@@ -15,6 +15,8 @@ interface ExportStatus {
   /** `most` is the highest number of pending results so far. */
   readonly pending?: { readonly count: number; readonly most: number; readonly exportNow: () => void };
   readonly problem?: ApiError;
+  /** Loads the results again. Present while some are pending. */
+  readonly reload?: () => Promise<void>;
 }
 
 /**
@@ -47,14 +49,18 @@ export function useResultExport<T>(
       }
     };
     let most = 0;
-    const onPending = (count: number, results: T) => {
+    const load = async (): Promise<void> => {
+      const response = await api(call);
+      if (signal.aborted) return;
+      if (!response.ok) return setStatus({ problem: response.error });
+      const count = countPending(response.value);
+      if (count === 0) return finish(response.value);
       most = Math.max(most, count);
-      if (count > 0) setStatus({ pending: { count, most, exportNow: () => void finish(results) } });
+      setStatus({ pending: { count, most, exportNow: () => void finish(response.value) }, reload: load });
     };
-    const results = await waitForResults(() => api(call), countPending, { onPending, signal });
-    if (!results.ok) setStatus({ problem: results.error });
-    else if (results.value !== null) await finish(results.value);
+    await load();
   };
+  useRetry(status?.reload !== undefined, () => status?.reload?.());
   return [(save) => void start(save), status && <ExportDialog {...status} onClose={stop} />];
 }
 

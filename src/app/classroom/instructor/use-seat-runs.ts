@@ -1,10 +1,10 @@
-import { useEffect, useState } from 'react';
+import { useId, useState } from 'react';
 import type { DeskOverview } from '#classroom';
+import { ok } from '#kernel';
 import type { ApiError } from '../../platform/api/api-request.ts';
+import { useApiQuery } from '../../platform/api/use-api-query.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { loadSeatRunSummary, type SeatRunSummary } from './seat-runs.ts';
-
-const RETRY_MS = 2000;
 
 interface SeatRuns {
   readonly runs: readonly SeatRunSummary[];
@@ -19,30 +19,23 @@ interface SeatRuns {
  */
 export function useSeatRuns(desks: readonly DeskOverview[]): SeatRuns {
   const api = useInstructorApi();
-  const [shown, setShown] = useState<SeatRuns>({ runs: [], done: 0, problem: null });
-  const key = JSON.stringify(desks.map(({ id, attempt }) => ({ id, attempt })));
-  useEffect(() => {
-    let isActive = true;
-    const wanted: readonly Pick<DeskOverview, 'id' | 'attempt'>[] = JSON.parse(key);
-    const loadNext = async (loaded: SeatRuns): Promise<void> => {
-      const desk = wanted[loaded.done];
-      if (desk === undefined || !isActive) return;
-      const run = await loadSeatRunSummary(api, desk.id, desk.attempt);
-      if (!isActive) return;
-      if (!run.ok && run.error.code === 'noServer') {
-        setShown({ ...loaded, problem: run.error });
-        setTimeout(() => void loadNext(loaded), RETRY_MS);
-        return;
-      }
-      const change = run.ok ? { runs: [...loaded.runs, run.value] } : { problem: run.error };
-      const next = { ...loaded, ...change, done: loaded.done + 1 };
-      setShown(next);
-      void loadNext(next);
-    };
-    void loadNext({ runs: [], done: 0, problem: null });
-    return () => {
-      isActive = false;
-    };
-  }, [api, key]);
-  return shown;
+  const key = JSON.stringify(desks.map(({ id, attempt }) => [id, attempt]));
+  const empty: SeatRuns & { readonly key: string } = { key, runs: [], done: 0, problem: null };
+  const [loaded, setLoaded] = useState(empty);
+  if (loaded.key !== key) setLoaded(empty);
+  const { problem } = useApiQuery([useId(), loaded.key, String(loaded.done)], async () => {
+    const desk = desks[loaded.done];
+    if (desk === undefined) return ok(null);
+    const run = await loadSeatRunSummary(api, desk.id, desk.attempt);
+    if (!run.ok && run.error.code === 'noServer') return run;
+    const change = run.ok ? { runs: [...loaded.runs, run.value] } : { problem: run.error };
+    // The list of desks can have changed in the meantime.
+    setLoaded((latest) =>
+      latest.key === key && latest.done === loaded.done
+        ? { ...latest, ...change, done: latest.done + 1 }
+        : latest,
+    );
+    return ok(null);
+  });
+  return { ...loaded, problem: problem ?? loaded.problem };
 }

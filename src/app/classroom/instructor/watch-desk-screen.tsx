@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'react';
+import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskView } from '#classroom';
 import { type CompiledLevel, consoleIds } from '#levels';
@@ -9,6 +9,7 @@ import { useSessionValue } from '../../game/use-frame.ts';
 import { ApiErrorNotice } from '../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../platform/api/api-request.ts';
 import { formatApiError } from '../../platform/api/error-text.ts';
+import { useRetry } from '../../platform/api/use-polling.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { DebriefView } from '../../play/debrief/debrief-view.tsx';
@@ -25,8 +26,6 @@ import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
 import { createWatchRequest, type WatchedDesk } from './watch-desk.ts';
 import { WatchedYear, YearResult } from './year-views.ts';
-
-const RETRY_MS = 2000;
 
 interface SeatProps {
   readonly classId: string;
@@ -80,11 +79,12 @@ function NoSeat(props: {
 }) {
   const { t } = useTranslation('class');
   const { problem, classId, onRetry } = props;
-  useEffect(() => {
-    if (problem.code !== 'noServer' || onRetry === undefined) return;
-    const timer = setTimeout(onRetry, RETRY_MS);
-    return () => clearTimeout(timer);
-  }, [problem, onRetry]);
+  // Each failure is retried once, because another call would interrupt the retry that is in progress.
+  const retried = useRef<ApiError>(null);
+  useRetry(problem.code === 'noServer', () => {
+    if (retried.current !== problem) onRetry?.();
+    retried.current = problem;
+  });
   return (
     <NoticePage
       tone="warning"

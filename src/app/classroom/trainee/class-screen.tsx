@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { DisconnectReason } from '#classroom';
 import { lazyView } from '#ui';
 import { closeGame } from '../../game/run-actor.ts';
-import { usePolling } from '../../platform/api/use-polling.ts';
+import { usePolling, useRetry } from '../../platform/api/use-polling.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
@@ -28,8 +28,6 @@ const HostedExamScreen = lazyView(
   async () => (await import('../hosted-exam/hosted-exam-screen.tsx')).HostedExamScreen,
 );
 
-/** How often to retry while waiting for a seat or for the server. */
-const RETRY_MS = 2000;
 const RESTORE_POLL_MS = 5000;
 
 interface TraineeClassScreenProps {
@@ -66,11 +64,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
   }, [services, pin]);
   const enterAgain = useCallback(() => void lookUp(), [lookUp]);
   useEffect(enterAgain, [enterAgain]);
-  useEffect(() => {
-    if (entry?.kind !== 'waits' && entry?.kind !== 'noServer') return;
-    const timer = setTimeout(enterAgain, RETRY_MS);
-    return () => clearTimeout(timer);
-  }, [entry, enterAgain]);
+  useRetry(entry?.kind === 'waits' || entry?.kind === 'noServer', lookUp);
   const showsDebrief = path[0] === DEBRIEF_PAGE;
   useHiddenNavigation(!showsDebrief && (entry === null ? pin !== null : entry.kind === 'lab'));
 

@@ -10,7 +10,7 @@ export interface ApiQuery<T> {
   refresh(): Promise<unknown>;
 }
 
-const RETRY_MS = 2000;
+export const RETRY_MS = 2000;
 
 /**
  * Loads data, and retries after an error. Unless `pollMs` is 0, the data is reloaded at that

@@ -1,5 +1,13 @@
 import { useId } from 'react';
 import useSWR from 'swr';
+import { RETRY_MS } from './use-api-query.ts';
+
+const BACKGROUND_POLLING = {
+  dedupingInterval: 0,
+  revalidateOnFocus: false,
+  refreshWhenHidden: true,
+  refreshWhenOffline: true,
+} as const;
 
 /**
  * Repeats a task that handles its own errors, even while the page is hidden. Unlike `useApiQuery`, it never returns
@@ -11,11 +19,18 @@ export function usePolling<T>(
   pollMs: number | ((latest: T | undefined) => number),
 ): { readonly data: T | undefined; refresh(): void } {
   const { data, mutate } = useSWR<T>([useId(), key], (): Promise<T> => load(data), {
+    ...BACKGROUND_POLLING,
     refreshInterval: pollMs,
-    dedupingInterval: 0,
-    revalidateOnFocus: false,
-    refreshWhenHidden: true,
-    refreshWhenOffline: true,
   });
   return { data, refresh: () => void mutate() };
+}
+
+/** Calls `retry` at an interval while `isWaiting` is true. A call finishes before the next interval starts. */
+export function useRetry(isWaiting: boolean, retry: () => unknown): void {
+  useSWR(useId(), async () => void (await retry()), {
+    ...BACKGROUND_POLLING,
+    refreshInterval: isWaiting ? RETRY_MS : 0,
+    revalidateOnMount: false,
+    revalidateOnReconnect: false,
+  });
 }

@@ -1,8 +1,9 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import type { ApiError } from '../../../platform/api/api-request.ts';
+import { useRetry } from '../../../platform/api/use-polling.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { download } from '../../../shell/download.ts';
@@ -45,23 +46,28 @@ export function ArchiveDialog(props: {
   const [hasRetried, setRetried] = useState(false);
   const retry = () => {
     setRetried(true);
+    setPending(0);
     setProblem(null);
   };
+  const create = useRef<() => Promise<void>>(null);
   useEffect(() => {
     if (problem !== null) return;
     const controller = new AbortController();
     const onProgress = (value: number, max: number) => setProgress({ value, max });
-    void createArchive(api, id, { onProgress, onPending: setPending, signal: controller.signal })
-      .then((archive) => {
-        if (!archive.ok) return setProblem(archive.error);
-        if (archive.value === null) return;
-        download(`${title}.zip`, archive.value.file);
-        if (archive.value.isLoadable) setOpen(false);
-        else setTooLarge(true);
-      })
-      .catch(() => setProblem({ code: 'failed', detail: '' }));
+    create.current = () =>
+      createArchive(api, id, { onProgress, onPending: setPending, signal: controller.signal })
+        .then((archive) => {
+          if (!archive.ok) return setProblem(archive.error);
+          if (archive.value === null) return;
+          download(`${title}.zip`, archive.value.file);
+          if (archive.value.isLoadable) setOpen(false);
+          else setTooLarge(true);
+        })
+        .catch(() => setProblem({ code: 'failed', detail: '' }));
+    void create.current();
     return () => controller.abort();
   }, [api, id, title, setOpen, problem]);
+  useRetry(pending > 0 && problem === null, () => create.current?.());
   return (
     <ModalDialog title={t(problem === null ? 'creating' : 'notCreated')} onClose={() => setOpen(false)}>
       <div className="class-form">

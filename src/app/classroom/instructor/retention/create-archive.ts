@@ -13,7 +13,6 @@ import { createGradebookWorkbook } from '../course/gradebook-export.ts';
 import { formatPlanFile } from '../course/plan-file.ts';
 import type { InstructorApi } from '../instructor-api.ts';
 import { replaySeatAttempt } from '../seat-runs.ts';
-import { type WaitOptions, waitForResults } from '../wait-for-results.ts';
 import { ARCHIVE_FILES, type ReportProgress, toFileName } from './archive-files.ts';
 
 /** A JSON file in the archive. */
@@ -77,23 +76,31 @@ async function loadEvidence(api: InstructorApi, seat: string): Promise<Result<un
   return response.ok ? ok(response.value.evidence) : response;
 }
 
+interface ArchiveOptions {
+  readonly onProgress: ReportProgress;
+  /** Receives the number of results that are still being verified. */
+  readonly onPending: (count: number) => void;
+  readonly signal: AbortSignal;
+}
+
 /**
  * Creates a ZIP file with the results of a class, course or exam session, its plan, every run and the
- * server's records. Returns null if `signal` is aborted.
+ * server's records. Returns null if results are pending or `signal` is aborted.
  */
 export async function createArchive(
   api: InstructorApi,
   classId: string,
-  { onProgress, onPending, signal }: { readonly onProgress: ReportProgress } & WaitOptions<Gradebook>,
+  { onProgress, onPending, signal }: ArchiveOptions,
 ): Promise<Result<{ readonly file: Blob; readonly isLoadable: boolean } | null, ApiError>> {
-  // An attempt that is still being verified would be missing from the archive.
-  const gradebook = await waitForResults(
-    async () => await api(classRoutes.getGradebook({ id: classId })),
-    ({ rows }) => rows.flatMap(({ cells }) => cells).filter((cell) => cell?.isVerifying).length,
-    { onPending, signal },
-  );
+  const gradebook = await api(classRoutes.getGradebook({ id: classId }));
+  if (signal.aborted) return ok(null);
   if (!gradebook.ok) return gradebook;
-  if (gradebook.value === null) return ok(null);
+  // An attempt that is still being verified would be missing from the archive.
+  const pending = gradebook.value.rows
+    .flatMap(({ cells }) => cells)
+    .filter((cell) => cell?.isVerifying).length;
+  onPending(pending);
+  if (pending > 0) return ok(null);
   const records = await api(classRoutes.exportRecords({ id: classId }));
   if (!records.ok) return records;
   const chunks: BlobPart[] = [];
