@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
-import { readonlyArray, readonlyObject, titlesSchema, unchecked } from '#schema';
-import type { TeamSize } from './team/roles.ts';
-import type { YearSettings } from './year-activity.ts';
+import { readonlyArray, readonlyObject, titlesSchema } from '#schema';
+import { teamSizes } from './team/roles.ts';
+import { yearSettingsSchema } from './year-activity.ts';
 
 /** The rules for selecting the attempt that is graded. */
 export const gradingRules = ['best', 'first', 'latest'] as const;
@@ -15,51 +15,54 @@ export type QuizReviewTime = (typeof quizReviewTimes)[number];
 export const questionSources = ['builtIn', 'custom', 'all'] as const;
 
 /** A quiz draws its `questions` from a pool that consists of the `topics` and the `questionIds`. */
-export interface QuizSelection {
+const quizSelectionSchema = readonlyObject({
   /** Exam objective IDs. */
-  readonly topics: readonly string[];
+  topics: readonlyArray(z.string()),
   /** By default, a topic provides its custom questions only if it has no built-in ones. */
-  readonly source?: (typeof questionSources)[number] | undefined;
-  readonly questionIds?: readonly string[] | undefined;
-  readonly questions: number;
+  source: z.optional(z.enum(questionSources)),
+  questionIds: z.optional(readonlyArray(z.string())),
+  questions: z.number(),
   /** Present if the quiz asks one of the parallel forms. A pretest's answers precede the teaching. */
-  readonly assessment?: 'pretest' | 'posttest' | undefined;
-}
+  assessment: z.optional(z.enum(['pretest', 'posttest'])),
+});
+export type QuizSelection = z.infer<typeof quizSelectionSchema>;
 
-export interface CourseSettings {
+const courseSettingsSchema = readonlyObject({
   /** The IDs of the classes that hold the labs, quizzes and exams, in teaching order. */
-  readonly activities: readonly string[];
+  activities: readonlyArray(z.string()),
   /** The activity to which the instructor last moved everyone, and when, in wall-clock ms. */
-  readonly current: { readonly id: string; readonly since: number } | null;
-  readonly rule: GradingRule;
+  current: z.nullable(readonlyObject({ id: z.string(), since: z.number() })),
+  rule: z.enum(gradingRules),
   /** The grading version of activities that are added. Absent for version 1. */
-  readonly gradingVersion?: 2;
+  gradingVersion: z.exactOptional(z.literal(2)),
   /** Present if an LMS controls the course's activities and trainees. */
-  readonly isLms?: true;
-}
+  isLms: z.exactOptional(z.literal(true)),
+});
+export type CourseSettings = z.infer<typeof courseSettingsSchema>;
 
 /** Determines which attempts at an activity are graded. Times are in wall-clock ms. */
-export interface GradingPolicy {
+const gradingPolicySchema = readonlyObject({
   /** Absent for version 1, which activities from earlier releases keep until the instructor switches them. */
-  readonly version?: 2;
+  version: z.exactOptional(z.literal(2)),
   /** See `getWeight`. */
-  readonly weight?: number | undefined;
+  weight: z.optional(z.number()),
   /** Overrides the course's rule. */
-  readonly rule?: GradingRule | undefined;
-  readonly dueAt?: number | undefined;
+  rule: z.optional(z.enum(gradingRules)),
+  dueAt: z.optional(z.number()),
   /** When the instructor first opened the activity. */
-  readonly openedAt?: number | undefined;
+  openedAt: z.optional(z.number()),
   /** When the instructor closed the activity. Absent while it is open, and before it is first opened. */
-  readonly closedAt?: number | undefined;
+  closedAt: z.optional(z.number()),
   /** The closing times and due dates that had passed when the instructor changed them. */
-  readonly earlierCutoffs?: readonly number[];
+  earlierCutoffs: z.exactOptional(readonlyArray(z.number())),
   /** Present if nobody had started the activity when it was closed. */
-  readonly isUnused?: true | undefined;
+  isUnused: z.optional(z.literal(true)),
   /** The number of attempts that can be graded. */
-  readonly attemptLimit?: number | undefined;
+  attemptLimit: z.optional(z.number()),
   /** See `getQuizReviewTime`. */
-  readonly review?: QuizReviewTime | undefined;
-}
+  review: z.optional(z.enum(quizReviewTimes)),
+});
+export type GradingPolicy = z.infer<typeof gradingPolicySchema>;
 
 export const DEFAULT_WEIGHT = 1;
 
@@ -67,32 +70,34 @@ export const DEFAULT_WEIGHT = 1;
 export const getWeight = ({ weight = DEFAULT_WEIGHT }: GradingPolicy = {}): number => weight;
 
 /** An activity's place in the timetable. Nothing happens automatically at these times. */
-export interface ActivitySchedule {
-  readonly day?: number | undefined;
+const activityScheduleSchema = readonlyObject({
+  day: z.optional(z.number()),
   /** The time of day, such as `09:30`. */
-  readonly start?: string | undefined;
-  readonly minutes?: number | undefined;
+  start: z.optional(z.string()),
+  minutes: z.optional(z.number()),
   /** The ID of the module whose introduction precedes the activity. */
-  readonly introduction?: string | undefined;
+  introduction: z.optional(z.string()),
   /** The minutes of the break and of the teaching time that precede the activity, in that order. */
-  readonly breakBefore?: number | undefined;
-  readonly teaching?: number | undefined;
+  breakBefore: z.optional(z.number()),
+  teaching: z.optional(z.number()),
   /** Marks a lab for trainees who finish the preceding activity early. It opens when that activity starts. */
-  readonly optional?: boolean | undefined;
-}
+  optional: z.optional(z.boolean()),
+});
+export type ActivitySchedule = z.infer<typeof activityScheduleSchema>;
 
 /** The aids and the pace that the instructor chose for a lab. */
-export interface LabOptions {
-  readonly hints: boolean;
-  readonly coach: boolean;
-  readonly clusterView: boolean;
+const labOptionsSchema = readonlyObject({
+  hints: z.boolean(),
+  coach: z.boolean(),
+  clusterView: z.boolean(),
   /** Whether a case runs in real-time mode. It has no effect on other levels. */
-  readonly realTime: boolean;
+  realTime: z.boolean(),
   /** Whether a case offers the hint that gives the answer. Absent in labs from earlier releases. */
-  readonly answerHint?: boolean;
+  answerHint: z.exactOptional(z.boolean()),
   /** Whether a restart keeps the seed under grading version 2. Absent in labs from earlier releases. */
-  readonly fixedSeed?: boolean;
-}
+  fixedSeed: z.exactOptional(z.boolean()),
+});
+export type LabOptions = z.infer<typeof labOptionsSchema>;
 
 export const DEFAULT_LAB_OPTIONS: Required<LabOptions> = {
   hints: true,
@@ -124,9 +129,9 @@ export const classSettingsSchema = readonlyObject({
   /** Present if the level is a design challenge. */
   isChallenge: z.exactOptional(z.literal(true)),
   /** Present if the level is a year in production. */
-  year: z.exactOptional(unchecked<YearSettings>()),
+  year: z.exactOptional(yearSettingsSchema),
   /** Present if the lab is played in teams. */
-  teamSize: z.optional(unchecked<TeamSize>()),
+  teamSize: z.optional(z.literal(teamSizes)),
   /** The level's title, by language. */
   levelTitles: titlesSchema,
   /** Whether all trainees share one seed or each has a different one. */
@@ -140,15 +145,15 @@ export const classSettingsSchema = readonlyObject({
    */
   exam: z.exactOptional(readonlyObject({ keptUntil: z.number() })),
   /** Present if the class is a course, which has no level of its own. */
-  course: z.exactOptional(unchecked<CourseSettings>()),
+  course: z.exactOptional(courseSettingsSchema),
   /** Present if the class is a lab, quiz or exam in a course. Trainees enter it through the course. */
   parent: z.exactOptional(readonlyObject({ courseId: z.string(), coursePin: z.string() })),
   /** Absent unless the class is a lab in a course. */
-  options: z.exactOptional(unchecked<LabOptions>()),
-  grading: z.exactOptional(unchecked<GradingPolicy>()),
-  schedule: z.exactOptional(unchecked<ActivitySchedule>()),
+  options: z.exactOptional(labOptionsSchema),
+  grading: z.exactOptional(gradingPolicySchema),
+  schedule: z.exactOptional(activityScheduleSchema),
   /** Present if the exam session is a quiz. */
-  quiz: z.exactOptional(unchecked<QuizSelection>()),
+  quiz: z.exactOptional(quizSelectionSchema),
   /** When the class expires, in wall-clock ms, unless it is an exam session or has the default retention. */
   keptUntil: z.exactOptional(z.number()),
 });

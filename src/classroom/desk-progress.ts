@@ -8,7 +8,7 @@ import {
   lostUserMs,
 } from '#domain/selectors';
 import type { CommandLogEntry } from '#kernel';
-import { readonlyArray, readonlyObject, unchecked } from '#schema';
+import { readonlyArray, readonlyObject, trusted } from '#schema';
 import {
   fullLog,
   getLevelActivity,
@@ -39,16 +39,16 @@ export const deskProgressSchema = readonlyObject({
   /** Present while the objectives of any other lab are met but the trainee has not handed it over. */
   isHandingOver: z.exactOptional(z.literal(true)),
   /** The weaknesses that rule out gold, once the objectives are met. Absent if there are none. */
-  weaknesses: z.exactOptional(readonlyArray(unchecked<Weakness>())),
+  weaknesses: z.exactOptional(readonlyArray(trusted<Weakness>())),
   /** Present once a case is completed. Null if the incident was closed without a diagnosis. */
-  diagnosis: z.exactOptional(z.nullable(unchecked<GradedDiagnosis>())),
+  diagnosis: z.exactOptional(z.nullable(trusted<GradedDiagnosis>())),
   /**
    * Present in a design challenge, which has no users and no outages. It holds the scores of the submitted design,
    * or else of the best tested one, and is null if no design has been evaluated.
    */
-  design: z.exactOptional(z.nullable(unchecked<DesignScores>())),
+  design: z.exactOptional(z.nullable(trusted<DesignScores>())),
   /** Present in a year in production, which has no objectives. */
-  year: z.exactOptional(unchecked<YearProgress>()),
+  year: z.exactOptional(trusted<YearProgress>()),
 });
 export type DeskProgress = z.infer<typeof deskProgressSchema>;
 

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { outline, readonlyArray, readonlyObject, titlesSchema, unchecked } from '#schema';
+import { outline, readonlyArray, readonlyObject, titlesSchema, trusted } from '#schema';
 import type { AdjustmentRecord } from './adjustment.ts';
 import { attemptResultSchema } from './attempt-result.ts';
 import { classRecordSchema, type GradingPolicy, type GradingRule, gradingRules } from './class-record.ts';
@@ -26,7 +26,7 @@ export const courseActivitySchema = readonlyObject({
   /** Present if the activity is a design challenge. */
   isChallenge: z.exactOptional(z.literal(true)),
   /** Present if the activity is a year in production. */
-  year: z.exactOptional(unchecked<Pick<YearSettings, 'design'>>()),
+  year: z.exactOptional(trusted<Pick<YearSettings, 'design'>>()),
   /** Present if the activity is a quiz that serves as the pretest or posttest. */
   assessment: z.exactOptional(z.enum(['pretest', 'posttest'])),
   state: z.enum(activityStates),
@@ -72,7 +72,7 @@ export const gradebookCellSchema = readonlyObject({
   /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */
   exam: z.exactOptional(z.union([examOutcomeSchema, z.enum(['running', 'unverified'])])),
   /** Every attempt at a quiz or exam, oldest first, if there are several. `seat` and `exam` are the graded one. */
-  sittings: z.exactOptional(readonlyArray(unchecked<ExamSitting>())),
+  sittings: z.exactOptional(readonlyArray(trusted<ExamSitting>())),
   /** The number of extra attempts at a quiz or exam that the trainee has not started. Absent if there are none. */
   sittingsLeft: z.exactOptional(z.number()),
   /** Present while a late submission awaits the instructor's decision. `isPending` withholds the grade until then. */
@@ -116,7 +116,7 @@ export const gradeSchema = readonlyObject({
   /** Whether the work behind a kept grade passed. */
   isPassed: z.optional(z.boolean()),
   /** The trainee's adjustments, oldest first. Absent if there are none. */
-  history: z.exactOptional(readonlyArray(unchecked<AdjustmentRecord>())),
+  history: z.exactOptional(readonlyArray(trusted<AdjustmentRecord>())),
 });
 export type Grade = z.infer<typeof gradeSchema>;
 
@@ -174,7 +174,7 @@ export const gradebookSchema = readonlyObject({
   activities: readonlyArray(courseActivitySchema),
   rows: readonlyArray(gradebookRowSchema),
   /** The removals and policy changes, oldest first. Absent if there are none. */
-  history: z.exactOptional(readonlyArray(unchecked<HistoryEntry>())),
+  history: z.exactOptional(readonlyArray(trusted<HistoryEntry>())),
 });
 export type Gradebook = z.infer<typeof gradebookSchema>;
 

@@ -33,7 +33,7 @@ export const instructorCommandSchema = z.strictObject({
   to: z.union([z.literal('all'), z.readonly(z.array(id).check(z.minLength(1), z.maxLength(2000)))]),
   /** The simulated time in ms at which to run the command, or null to run it on arrival. */
   at: z.nullable(count),
-  // The simulation validates the rest of the command when it runs it.
+  // The route parses the rest of the command, because a stored one can follow earlier rules.
   do: z.optional(command as z.ZodMiniType<Command, Command>),
   say: z.optional(createTextLineSchema(MAX_TEXT_LENGTH)),
   pace: z.optional(classSpeedSchema),
@@ -144,7 +144,8 @@ export const clientMessageSchema = z.discriminatedUnion('t', [
     attempt: z.int32().check(z.positive()),
     /** The sequence number of the first entry. */
     from: z.int().check(z.positive()),
-    entries: z.array(logEntrySchema),
+    // The replay parses each command, under the rules of the release that recorded it.
+    entries: readonlyArray(z.custom<LogEntry>((entry) => logEntrySchema.safeParse(entry).success)),
     have: count,
     ...stateFields,
     ...rulesVersionFields,
@@ -152,11 +153,8 @@ export const clientMessageSchema = z.discriminatedUnion('t', [
     isFinished: z.optional(z.boolean()),
   }),
 ]);
-type Parsed = z.infer<typeof clientMessageSchema>;
-export type LogUploadMessage = Omit<Extract<Parsed, { t: 'log' }>, 'entries'> & {
-  readonly entries: readonly LogEntry[];
-};
-export type ClientMessage = Extract<Parsed, { t: 'hello' }> | LogUploadMessage;
+export type ClientMessage = z.infer<typeof clientMessageSchema>;
+export type LogUploadMessage = Extract<ClientMessage, { t: 'log' }>;
 
 /** The last state that a desk reported. */
 export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'> & {

@@ -1,3 +1,6 @@
+import { z } from 'zod/mini';
+import { readonlyObject } from '#schema';
+
 /** The design of a year in which each trainee operates the design that they submitted in the same course. */
 export const OWN_DESIGN = 'own';
 
@@ -5,13 +8,14 @@ export const OWN_DESIGN = 'own';
 export const DEFAULT_DESIGN = 'solution';
 
 /** The settings of a lab that is a year in production. */
-export interface YearSettings {
-  readonly challengeId: string;
+export const yearSettingsSchema = readonlyObject({
+  challengeId: z.string(),
   /** The ID of a reference design, or `OWN_DESIGN`. */
-  readonly design: string;
+  design: z.string(),
   /** Present if all trainees play this seed instead of their seat's, so that they get the same events. */
-  readonly seed?: number;
-}
+  seed: z.exactOptional(z.number()),
+});
+export type YearSettings = z.infer<typeof yearSettingsSchema>;
 
 export const hasOwnDesigns = ({ year }: { readonly year?: YearSettings }): boolean =>
   year?.design === OWN_DESIGN;

@@ -6,8 +6,11 @@ export const readonlyObject = <Shape extends z.core.$ZodLooseShape>(shape: Shape
 
 export const readonlyArray = <Item extends z.ZodMiniType>(item: Item) => z.readonly(z.array(item));
 
-/** Refers to a type that is declared elsewhere. The compiler checks it, but any value passes at run time. */
-export const unchecked = <T>() => z.custom<T>();
+/**
+ * Refers to a type that a client accepts from the server without checking it. Never use it for a request. See
+ * "Validation and trust" in `docs/developers/server-architecture.md`.
+ */
+export const trusted = <T>() => z.custom<T>();
 
 /** Refers to a large type that is declared elsewhere, and checks only the listed fields at run time. */
 export function outline<T>(fields: { readonly [Key in keyof T]?: z.ZodMiniType }) {

@@ -1,1 +1,1 @@
-export { outline, readonlyArray, readonlyObject, titlesSchema, unchecked } from './builders.ts';
+export { outline, readonlyArray, readonlyObject, titlesSchema, trusted } from './builders.ts';

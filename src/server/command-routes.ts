@@ -1,6 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { deskRoutes, labRoutes } from '#api';
 import { getTypicalSimulatedTime, type InstructorCommand, type InstructorCommandBody } from '#classroom';
+import { parseCommand } from '#domain';
 import { findFaultSpec } from '#domain/selectors';
 import { addRoute } from './add-route.ts';
 import type { AnyClass } from './class-kinds.ts';
@@ -80,6 +81,7 @@ export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void 
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     if (found.kind === 'lab' && (isFaultCommand(command) || command.at)) requireInjectableFaults(found);
+    if (command.do !== undefined && !parseCommand(command.do).ok) throw new HttpError(400, 'malformed', 'do');
     const { withdraw } = command;
     const completed =
       withdraw === undefined

@@ -138,7 +138,7 @@ export class DeskSocketServer {
     if (message.data.t === 'hello') await this.handleHello(client, message.data);
     else if (client.seat === null) client.socket.close(1008, 'no hello');
     else if (client.socket.readyState === client.socket.OPEN)
-      this.handleLog(client, client.seat, message.data as unknown as LogUploadMessage, arrivedAt);
+      this.handleLog(client, client.seat, message.data, arrivedAt);
   }
 
   private async handleHello(

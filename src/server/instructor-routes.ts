@@ -98,7 +98,7 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
     if (seat === null) throw new HttpError(404, 'noSeat');
     const state = await store.state(seat.id);
     const query = readQuery();
-    const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
+    const after = query.attempt === state?.attempt ? (query.seq ?? 0) : 0;
     const entries = state === null ? [] : (await store.run(seat.id, state, after)).entries;
     return {
       seat: withRunSeed(seat, state ?? {}),

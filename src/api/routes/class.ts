@@ -12,7 +12,7 @@ import {
   undeliveredGradesSchema,
 } from '#classroom';
 import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
-import { outline, readonlyArray, readonlyObject, unchecked } from '#schema';
+import { outline, readonlyArray, readonlyObject, trusted } from '#schema';
 import { route } from '../route.ts';
 import { queryFlag } from '../shared-schemas.ts';
 
@@ -73,9 +73,10 @@ export const classRoutes = {
     response: undeliveredGradesSchema,
   }),
   resendGrades: route('POST', '/class/trainer/classes/:id/resend'),
-  exportRecords: route('GET', '/class/trainer/classes/:id/records', { response: unchecked<object>() }),
+  exportRecords: route('GET', '/class/trainer/classes/:id/records', { response: trusted<object>() }),
   loadArchive: route('POST', '/class/trainer/archives', {
-    body: unchecked<Blob>(),
+    // The server receives a `Buffer`, and validates its contents as it reads them.
+    body: z.instanceof(Blob),
     bodyLimit: ARCHIVE_LIMITS_MB.upload * BYTES_PER_MB,
     response: readonlyObject({ class: classRecordSchema, isNew: z.boolean() }),
   }),

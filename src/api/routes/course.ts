@@ -14,7 +14,7 @@ import {
   voteCountsSchema,
 } from '#classroom';
 import { courseTestResultsSchema } from '#exam';
-import { unchecked } from '#schema';
+import { trusted } from '#schema';
 import { route } from '../route.ts';
 
 const MAX_ROSTER_BYTES = 1_000_000;
@@ -33,7 +33,7 @@ export const courseRoutes = {
   getPlan: route('GET', '/class/trainer/courses/:id/plan', { response: coursePlanSchema }),
   exportScorm: route('GET', '/class/trainer/courses/:id/scorm', {
     query: z.object({ version: z._default(z.enum(['1.2', '2004']), '2004') }),
-    response: unchecked<Blob>(),
+    response: trusted<Blob>(),
   }),
   getTestResults: route('GET', '/class/trainer/courses/:id/test-results', {
     response: courseTestResultsSchema,

@@ -31,6 +31,9 @@ const seatLogSchema = readonlyObject({
 });
 export type SeatLog = z.infer<typeof seatLogSchema>;
 
+/** A position that is not a whole number selects the whole log. */
+const logPosition = z.optional(z.catch(z.pipe(z.coerce.number(), z.int32()), 0));
+
 /** The instructor's routes for one trainee's seat. */
 export const deskRoutes = {
   renewControl: route('POST', '/class/trainer/seats/:id/control'),
@@ -38,8 +41,7 @@ export const deskRoutes = {
   adjust: route('POST', '/class/trainer/seats/:id/adjustments/:activity', { body: adjustmentSchema }),
   getLevel: route('GET', '/class/trainer/seats/:id/level', { response: z.nullable(levelOutline) }),
   getLog: route('GET', '/class/trainer/seats/:id/log', {
-    // A position that is not a number selects the whole log.
-    query: z.object({ attempt: z.optional(z.unknown()), seq: z.optional(z.unknown()) }),
+    query: z.object({ attempt: logPosition, seq: logPosition }),
     response: seatLogSchema,
   }),
   getAttempt: route('GET', '/class/trainer/seats/:id/attempts/:attempt', { response: seatLogSchema }),

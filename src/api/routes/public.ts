@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { BYTES_PER_MB, instructorSignInSchema, joinRequestSchema } from '#classroom';
 import { type CertificateLookupResult, keyHoldsSchema } from '#exam';
-import { readonlyArray, readonlyObject, unchecked } from '#schema';
+import { readonlyArray, readonlyObject, trusted } from '#schema';
 import { route } from '../route.ts';
 
 /** The files of each level, by name. */
@@ -16,7 +16,7 @@ export const publicRoutes = {
   getSigningKey: route('GET', '/class/key', { response: readonlyObject({ key: z.string() }) }),
   getKeyHolds: route('GET', '/class/withheld', { response: keyHoldsSchema }),
   getCertificate: route('GET', '/class/certificates/:code', {
-    response: unchecked<CertificateLookupResult>(),
+    response: trusted<CertificateLookupResult>(),
   }),
   join: route('POST', '/class/join', {
     body: joinRequestSchema,

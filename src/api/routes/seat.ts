@@ -11,7 +11,7 @@ import {
   workspaceSchema,
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
-import { readonlyObject, unchecked } from '#schema';
+import { readonlyObject, trusted } from '#schema';
 import type { RecordedRun } from '#session';
 import { route } from '../route.ts';
 
@@ -49,7 +49,7 @@ type SeatReply =
 
 /** The routes that a trainee uses with the token of a seat. */
 export const seatRoutes = {
-  open: route('GET', '/class/seat', { response: unchecked<SeatReply>() }),
+  open: route('GET', '/class/seat', { response: trusted<SeatReply>() }),
   getGrading: route('GET', '/class/seat/grading', { response: gradingOutlookSchema }),
   getResult: route('GET', '/class/seat/result', { response: ownResultSchema }),
   rename: route('POST', '/class/seat/name', { body: seatNameRequestSchema }),

@@ -5,7 +5,7 @@ import {
   teamUpdateRequestSchema,
   teamVisitRequestSchema,
 } from '#classroom';
-import { unchecked } from '#schema';
+import { trusted } from '#schema';
 import { route } from '../route.ts';
 import type { SeatResponse } from './seat.ts';
 
@@ -15,11 +15,11 @@ export type VisitResponse = SeatResponse & { readonly visit: TeamVisit };
 export const teamRoutes = {
   beginVisit: route('POST', '/class/team/visits', {
     body: teamVisitRequestSchema,
-    response: unchecked<VisitResponse>(),
+    response: trusted<VisitResponse>(),
   }),
   waitForUpdate: route('POST', '/class/team/updates', {
     body: teamUpdateRequestSchema,
-    response: unchecked<TeamUpdate>(),
+    response: trusted<TeamUpdate>(),
   }),
   swapWithLead: route('POST', '/class/team/lead'),
   addEvent: route('POST', '/class/team/events', { body: teamEventRequestSchema }),

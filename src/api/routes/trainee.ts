@@ -6,7 +6,7 @@ import {
   enterActivitySchema,
   voteSchema,
 } from '#classroom';
-import { readonlyObject, unchecked } from '#schema';
+import { readonlyObject, trusted } from '#schema';
 import { route } from '../route.ts';
 
 export type CourseStatus = Pick<CourseSettings, 'current'> & {
@@ -18,7 +18,7 @@ export type CourseStatus = Pick<CourseSettings, 'current'> & {
 /** The routes that a trainee uses with the token of their seat in a course. */
 export const traineeRoutes = {
   getCourse: route('GET', '/class/course', { response: courseProgressSchema }),
-  getCourseStatus: route('GET', '/class/course/current', { response: unchecked<CourseStatus>() }),
+  getCourseStatus: route('GET', '/class/course/current', { response: trusted<CourseStatus>() }),
   vote: route('POST', '/class/course/vote', { body: voteSchema }),
   enterActivity: route('POST', '/class/course/activities/:id', {
     body: enterActivitySchema,

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { getExpiryTime, getLevelStorageKey, gradingRules, MAX_RETENTION_DAYS } from '#classroom';
+import { classRecordSchema, getExpiryTime, getLevelStorageKey, MAX_RETENTION_DAYS } from '#classroom';
 import { DAY_MS, serializeCanonical } from '#kernel';
 import { fromClassRecord, toClassRecord } from '../class-format.ts';
 import { type AnyClass, withExpiry } from '../class-kinds.ts';
@@ -34,22 +34,17 @@ const text = z.string().check(z.maxLength(200));
 
 /** The server reads every class in order to list classes and to delete expired ones, so all must be valid. */
 const classRowSchema = z.object({ id: text, created: time, orders: z.int32(), locked: z.literal([0, 1]) });
-const classSettingsSchema = z.object({
+const settingsLimitsSchema = z.object({
   title: text,
   levelId: text,
   levelHash: text,
-  levelTitles: z.record(z.string(), z.string()),
-  seeds: z.enum(['same', 'own']),
-  clock: z.enum(['own', 'class']),
   keptUntil: z.optional(time),
   exam: z.optional(z.object({ keptUntil: time })),
   year: z.optional(z.object({ challengeId: text, design: text, seed: z.optional(z.int32()) })),
-  grading: z.optional(z.object({})),
   course: z.optional(
     z.object({
       activities: z.array(text),
       current: z.nullable(z.object({ id: text, since: time })),
-      rule: z.enum(gradingRules),
     }),
   ),
 });
@@ -108,7 +103,8 @@ function parseClassRow(row: SqlRow): RelocatedArchive['classes'][number] {
   const { id, created, orders } = classRowSchema.parse(row);
   const definition = fromClassRow({ ...row, pin: '' } as ClassRow);
   const record = toClassRecord(definition);
-  classSettingsSchema.parse(record.settings);
+  classRecordSchema.parse(record);
+  settingsLimitsSchema.parse(record.settings);
   // Unknown settings are kept, so they must not override the ID or change their meaning once they are stored.
   requireValid(record.id === id && record.created === created);
   requireValid(serializeCanonical(fromClassRecord(record)) === serializeCanonical(definition));

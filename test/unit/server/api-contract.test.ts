@@ -3,7 +3,8 @@ import { type FastifyInstance, fastify } from 'fastify';
 import { afterAll, beforeAll, describe, expect, expectTypeOf, it } from 'vitest';
 import { z } from 'zod/mini';
 import * as api from '#api';
-import { readonlyArray } from '#schema';
+import { clientMessageSchema } from '#classroom';
+import { readonlyArray, trusted } from '#schema';
 import { route } from '../../../src/api/route.ts';
 import { addRoute } from '../../../src/server/add-route.ts';
 import { startTestServer, type TestServer } from '../../support/class/test-server.ts';
@@ -48,6 +49,29 @@ describe('the class server', () => {
     ['/class/seat/name', 'malformed'],
   ])('answers an invalid body without a token at %s with %s', async (url, code) => {
     expect((await server.app.inject({ method: 'POST', url, body: {} })).json()).toMatchObject({ code });
+  });
+});
+
+describe('input from a client', () => {
+  /** Whether a schema contains a custom check that accepts any value. */
+  function isTrusting(part: unknown): boolean {
+    if (part instanceof z.core.$ZodCustom) return z.safeParse(part, Symbol()).success;
+    if (part instanceof z.core.$ZodType) return isTrusting({ ...part._zod.def, checks: null });
+    return typeof part === 'object' && part !== null && Object.values(part).some(isTrusting);
+  }
+
+  it('is never trusted', () => {
+    const routes = Object.values(api).flatMap((group) =>
+      Object.values<api.RouteDefinition<string, unknown, unknown, unknown>>(group),
+    );
+    expect(routes.filter(({ body, query }) => isTrusting([body, query])).map(({ path }) => path)).toEqual([]);
+    expect(isTrusting(clientMessageSchema)).toBe(false);
+    expect(isTrusting(z.object({ rows: z.optional(readonlyArray(trusted<number>())) }))).toBe(true);
+  });
+
+  it('selects the whole log with a position that is not a whole number', () => {
+    const { query } = api.deskRoutes.getLog;
+    expect(query?.parse({ attempt: '2', seq: 'Infinity' })).toEqual({ attempt: 2, seq: 0 });
   });
 });
 

@@ -355,6 +355,8 @@ describe('an invalid archive', () => {
       })),
     'takes the ID of another course': () =>
       editCourse(({ course }) => ({ course: { ...course, id: bystander.record.id } })),
+    'has a weight that is not a number': () => editCourse(() => ({ grading: { weight: 'heavy' } })),
+    'has an impossible team size': () => editCourse(() => ({ teamSize: 50 })),
     'would break the class list': () => editCourse(() => ({ title: null })),
   };
 

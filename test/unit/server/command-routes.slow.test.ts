@@ -31,6 +31,14 @@ it('records the recipients’ simulated time with an immediate message', async (
 });
 
 const fault = { type: 'injectFault', fault: 'dns', target: { kind: 'cluster' } } as const;
+
+it('rejects a command that no desk could run, and does not store it', async () => {
+  const { trainer, id } = await startClass();
+  const command = { id: 'a', to: 'all', at: null, do: { ...fault, target: 7 } as never } as const;
+  expect(await outcomeOf(trainer.sendCommand(id, command))).toMatch(/malformed/);
+  expect(await trainer.listCommands(id)).toEqual([]);
+});
+
 const listReceived = ({ session }: Desk) =>
   session.log().flatMap(({ actor, command }) => (actor === 'instructor' ? command.type : []));
 const waitForCommands = (count: number, ...clients: readonly DeskClient[]) =>
