@@ -1,5 +1,5 @@
 export { invariant } from './assert.ts';
-export { findClosestMatch } from './closest-match.ts';
+export { editDistance, findClosestMatch } from './closest-match.ts';
 export { maskCodeSpans, splitCodeSpans, toPlainText } from './code-spans.ts';
 export { exhaust } from './exhaust.ts';
 export { hashOf, IncrementalHasher, serializeCached, serializeCanonical } from './hash.ts';

@@ -1,5 +1,4 @@
-import { z } from 'zod/mini';
-import { classSettingsSchema, gradingRules } from '#classroom';
+import { classSettingsSchema } from '#classroom';
 import type { Database, SqlRow } from './database.ts';
 import { DatabaseDamagedError } from './storage-error.ts';
 import type { Tables } from './tables.ts';
@@ -16,12 +15,6 @@ const JSON_COLUMNS: Readonly<Record<string, readonly string[]>> = {
   lti_seats: ['problem'],
 } satisfies { readonly [Table in keyof Tables]?: readonly (keyof Tables[Table])[] };
 
-const courseSchema = z.object({
-  activities: z.array(z.string()),
-  current: z.nullable(z.object({ id: z.string(), since: z.number() })),
-  rule: z.enum(gradingRules),
-});
-
 /** Returns undefined if the text is not JSON. */
 function tryParse(text: unknown): unknown {
   try {
@@ -34,8 +27,7 @@ function tryParse(text: unknown): unknown {
 /** Whether a class's stored settings are valid. A changed character can leave JSON that lacks a field. */
 export function hasValidSettings({ settings }: { readonly settings?: unknown }): boolean {
   const { data } = classSettingsSchema.safeParse(tryParse(settings));
-  if (data?.course !== undefined) return courseSchema.safeParse(data.course).success;
-  return data !== undefined && (data.exam !== undefined || data.levelHash !== '');
+  return data !== undefined && ((data.course ?? data.exam) !== undefined || data.levelHash !== '');
 }
 
 /** Returns an error if a row, in the schema of any release, cannot be read. Otherwise returns null. */

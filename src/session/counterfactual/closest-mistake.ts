@@ -1,5 +1,5 @@
 import type { Command, Medal } from '#domain';
-import { serializeCanonical } from '#kernel';
+import { editDistance, serializeCanonical } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { createSession } from '../create-session.ts';
 import { canStartLevel } from '../initial-world.ts';
@@ -34,20 +34,6 @@ function outlineOf(session: Session): RunOutline {
   };
 }
 
-/** Counts the insertions and deletions that turn one sequence into the other. */
-function editDistance(from: readonly string[], to: readonly string[]): number {
-  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (const [row, action] of from.entries()) {
-    const current = [row + 1];
-    for (const [column, other] of to.entries()) {
-      const changed = 1 + Math.min(previous[column + 1] ?? 0, current[column] ?? 0);
-      current.push(action === other ? (previous[column] ?? 0) : changed);
-    }
-    previous = current;
-  }
-  return previous.at(-1) ?? 0;
-}
-
 /**
  * Returns the ID of the common mistake that a finished run most resembles. The run must have the same medal,
  * miss the same objectives and include each of the mistake's actions.
@@ -69,7 +55,7 @@ export function findClosestMistake(session: Session): string | null {
     .filter((one) => one.medal === medal && subtract(one.actions, own.actions, String).length === 0);
   const [best, next] = [{ id: null, ...play(level.reference) }, ...mistakes]
     .filter(({ unmet }) => unmet === own.unmet)
-    .map(({ id, actions }) => ({ id, distance: editDistance(own.actions, actions) }))
+    .map(({ id, actions }) => ({ id, distance: editDistance(own.actions, actions, 2) }))
     .toSorted((a, b) => a.distance - b.distance);
   return best === undefined || best.distance === next?.distance ? null : best.id;
 }
