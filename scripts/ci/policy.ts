@@ -38,7 +38,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
   // Stored data and grades come first, and a folder precedes its parent.
   byFolder: {
     'src/server/{store,backup,archive}': ['released/{course-archive,earlier-*}', 'server/*'],
-    'src/{released,domain/engine}': [...EARLIER_SAVES, 'released/*', 'e2e/{upgrade,offline}'],
+    'src/{released,domain/engine}': [...EARLIER_SAVES, 'released/*', 'e2e/{upgrade,offline,rules-change}'],
     'src/session/*save*': ['levels/save-mutations', 'unit/session/resume', ...EARLIER_SAVES],
     'src/app/platform/{store,progress}': [
       'released/{user-data,scorm}',

@@ -9,7 +9,7 @@ export { type ClassServer, createClassServer } from './class-server.ts';
 export type { QuizSource } from './course/quiz.ts';
 export type { ScormPackager } from './course/scorm-route.ts';
 export type { ExamSource } from './exam/exam-content.ts';
-export type { HttpOptions } from './http-app.ts';
+export type { HttpOptions } from './http/http-app.ts';
 export {
   getToolUrls,
   type LtiSettings,

@@ -1,13 +1,13 @@
 import type { InstructorAccounts } from './accounts/instructor-accounts.ts';
-import type { AttemptVerifier } from './attempt-verifier.ts';
 import type { SnapshotService } from './backup/snapshot-service.ts';
+import type { LevelProvider } from './classes/level-provider.ts';
 import type { CourseService } from './course/course-service.ts';
 import type { ExamSource } from './exam/exam-content.ts';
 import type { ExamGrader } from './exam/exam-grader.ts';
 import type { HostedExamService } from './exam/hosted-exam-service.ts';
 import type { SigningKey } from './exam/signing.ts';
-import type { LevelProvider } from './level-provider.ts';
-import type { ClassOverviewService } from './overview.ts';
+import type { AttemptVerifier } from './lab/attempt-verifier.ts';
+import type { ClassOverviewService } from './lab/overview.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { AttemptAnalyzer } from './verifier/attempt-analyzer.ts';
 

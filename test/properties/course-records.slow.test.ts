@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { type ClassRecord, type Gradebook, isFinishedAttempt } from '#classroom';
 import { initI18n, loadTranslations } from '#i18n';
-import { AttemptVerifier } from '../../src/server/attempt-verifier.ts';
+import { AttemptVerifier } from '../../src/server/lab/attempt-verifier.ts';
 import { Instructor } from '../support/class/archive-client.ts';
 import { startTestServer, type TestServer } from '../support/class/test-server.ts';
 import { anyStep, CourseModel, POLL, SlowYearVerifier, SOLO, type Step, TEAM, YEAR } from './course-model.ts';

@@ -9,7 +9,7 @@ import type { LabResults } from '#api';
 import { type Gradebook, getCountedAttempt, isCounted, type OwnResult } from '#classroom';
 import { i18n } from '#i18n';
 import { gradebookTables } from '../../src/app/classroom/instructor/course/gradebook-export.ts';
-import { buildClassResultsTable } from '../../src/app/classroom/instructor/results.ts';
+import { buildClassResultsTable } from '../../src/app/classroom/instructor/results/results.ts';
 import { formatCsv } from '../../src/app/classroom/instructor/spreadsheet/csv.ts';
 import type { Table } from '../../src/app/classroom/instructor/spreadsheet/table.ts';
 import { ActivityResult } from '../../src/app/classroom/trainee/activity-result.tsx';

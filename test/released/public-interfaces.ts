@@ -13,7 +13,7 @@ import {
   buildGradeTable,
 } from '../../src/app/classroom/instructor/course/gradebook-export.ts';
 import { formatExamResultsCsv } from '../../src/app/classroom/instructor/exam/exam-results.ts';
-import { buildClassResultsTable } from '../../src/app/classroom/instructor/results.ts';
+import { buildClassResultsTable } from '../../src/app/classroom/instructor/results/results.ts';
 import { formatCsv } from '../../src/app/classroom/instructor/spreadsheet/csv.ts';
 import { createRootCliCommand, runSimCli } from '../../src/cli/run.ts';
 import { getBuiltInLevel } from '../levels/support.ts';

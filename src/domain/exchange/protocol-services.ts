@@ -1,8 +1,5 @@
 import type { ResourceTypeName } from '../cluster/world.ts';
-import type { ComputerNode, ExchangeService, ProtocolService, ServiceStartType } from '../windows/world.ts';
-
-/** The services that Exchange Setup leaves disabled, so that an administrator must enable them (E-23). */
-export const pop3AndImap4Services = ['POP3Svc', 'IMAP4Svc'] as const satisfies readonly ProtocolService[];
+import type { ComputerNode, ExchangeService, ServiceStartType } from '../windows/world.ts';
 
 /** The startup types, in the order that the Services console lists them. */
 export const serviceStartTypes = [

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import type { AnyClass } from '../class-kinds.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
+import type { AnyClass } from '../classes/class-kinds.ts';
+import { getBearerToken, HttpError } from '../http/requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { ADMINISTRATOR, type InstructorAccounts } from './instructor-accounts.ts';
 

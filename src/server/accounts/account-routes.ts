@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { accountRoutes, type InstructorRecord, publicRoutes } from '#api';
 import { ADMINISTRATOR_NAME } from '#classroom';
-import { addRoute } from '../add-route.ts';
-import type { GuessRateLimiter } from '../guess-rate-limiter.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import type { GuessRateLimiter } from '../http/guess-rate-limiter.ts';
+import { getBearerToken, HttpError } from '../http/requests.ts';
 import { ADMINISTRATOR, type InstructorAccounts } from './instructor-accounts.ts';
 
 /** Adds the routes for signing in and out, which need no session. */

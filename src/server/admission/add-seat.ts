@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { type Activity, isExamSession } from '../class-kinds.ts';
+import { type Activity, isExamSession } from '../classes/class-kinds.ts';
 import { createEnrollment } from '../exam/hosted-exam-service.ts';
 import { deriveSeed, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';

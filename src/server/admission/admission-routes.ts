@@ -1,10 +1,10 @@
 import type { FastifyInstance } from 'fastify';
 import { admissionRoutes, type SeatRequest } from '#api';
 import { toNameKey } from '#classroom';
-import { addRoute } from '../add-route.ts';
-import { type AnyClass, isCourseSeat } from '../class-kinds.ts';
+import { type AnyClass, isCourseSeat } from '../classes/class-kinds.ts';
 import type { Trainee } from '../course/course-roster.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { addStandaloneSeat } from './add-seat.ts';

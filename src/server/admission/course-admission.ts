@@ -1,9 +1,9 @@
 import type { FastifyRequest } from 'fastify';
 import { findSimilarNames, formatSeatToken, type JoinRequest, toNameKey } from '#classroom';
-import type { Course } from '../class-kinds.ts';
+import type { Course } from '../classes/class-kinds.ts';
 import type { CourseRoster } from '../course/course-roster.ts';
-import { GuessRateLimiter } from '../guess-rate-limiter.ts';
-import { HttpError } from '../requests.ts';
+import { GuessRateLimiter } from '../http/guess-rate-limiter.ts';
+import { HttpError } from '../http/requests.ts';
 import { constantTimeEquals, hashToken, newId } from '../secrets.ts';
 
 /**

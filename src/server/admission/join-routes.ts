@@ -1,10 +1,10 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { publicRoutes, seatRoutes } from '#api';
 import { formatSeatToken, type JoinRequest, toNameKey } from '#classroom';
-import { addRoute } from '../add-route.ts';
-import { type Activity, type AnyClass, type Course, isExamSession } from '../class-kinds.ts';
-import { GuessRateLimiter } from '../guess-rate-limiter.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
+import { type Activity, type AnyClass, type Course, isExamSession } from '../classes/class-kinds.ts';
+import { addRoute } from '../http/add-route.ts';
+import { GuessRateLimiter } from '../http/guess-rate-limiter.ts';
+import { getBearerToken, HttpError } from '../http/requests.ts';
 import { constantTimeEquals, hashToken, newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { isTeamLab } from '../team/team-seats.ts';

@@ -1,5 +1,5 @@
 import { getWeight } from '#classroom';
-import type { ExamSession } from '../class-kinds.ts';
+import type { ExamSession } from '../classes/class-kinds.ts';
 import { describeActivity } from '../course/course-record.ts';
 import { findCourseOf } from '../history/history-store.ts';
 import type { ClassStore } from '../store/class-store.ts';

@@ -1,8 +1,8 @@
 import type { FastifyRequest } from 'fastify';
 import { parseSeatToken, SIGNED_OUT } from '#classroom';
-import type { SeatIn } from '../class-kinds.ts';
+import type { SeatIn } from '../classes/class-kinds.ts';
 import { listActivitySeats } from '../course/activity-seats.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
+import { getBearerToken, HttpError } from '../http/requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';

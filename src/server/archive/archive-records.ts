@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod/mini';
 import { mapInSlices, yieldIfBusy } from '../event-loop.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import type { SqlRow } from '../store/database.ts';
 import { MIGRATIONS } from '../store/migrate.ts';
 import { CLASS_TABLES } from '../store/tables.ts';

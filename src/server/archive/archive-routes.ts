@@ -6,11 +6,11 @@ import type { FastifyInstance } from 'fastify';
 import { classRoutes } from '#api';
 import { ARCHIVE_LIMITS_MB, BYTES_PER_MB } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
-import { addRoute } from '../add-route.ts';
-import { toClassRecord } from '../class-format.ts';
-import type { AnyClass } from '../class-kinds.ts';
-import { deriveClassId } from '../new-class.ts';
-import { HttpError } from '../requests.ts';
+import { toClassRecord } from '../classes/class-format.ts';
+import type { AnyClass } from '../classes/class-kinds.ts';
+import { deriveClassId } from '../classes/new-class.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import {
   type ArchiveRows,

@@ -1,5 +1,5 @@
 import { getLevelStorageKey } from '#classroom';
-import { type AnyClass, listClassIds } from '../class-kinds.ts';
+import { type AnyClass, listClassIds } from '../classes/class-kinds.ts';
 import { loadActivities } from '../course/course-record.ts';
 import { yieldIfBusy } from '../event-loop.ts';
 import type { ClassStore } from '../store/class-store.ts';

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
 import { type LegacyActivity, type LegacyArchive, legacyArchiveSchema, legacyRunSchema } from '#classroom';
-import type { ActivityDefinition, ClassDefinition } from '../class-kinds.ts';
+import type { ActivityDefinition, ClassDefinition } from '../classes/class-kinds.ts';
+import type { ClassDraft } from '../classes/new-class.ts';
 import { type ActivitySources, withActivitySettings } from '../course/create-activity.ts';
 import { mapInSlices } from '../event-loop.ts';
-import type { ClassDraft } from '../new-class.ts';
 import { newId } from '../secrets.ts';
 import { toSettingsColumn } from '../store/class-rows.ts';
 import { toNameColumns } from '../store/class-store.ts';

@@ -8,13 +8,13 @@ import {
   type StoredExamSettings,
 } from '#exam';
 import { loadArchivedQuestionBanks } from '#released';
-import type { ActivityDefinition } from '../class-kinds.ts';
+import type { ActivityDefinition } from '../classes/class-kinds.ts';
+import type { ClassDraft } from '../classes/new-class.ts';
 import { type ActivitySources, draftActivity } from '../course/create-activity.ts';
 import { mapInSlices, yieldIfBusy } from '../event-loop.ts';
 import type { ExamSessionContent } from '../exam/exam-content.ts';
 import { ARCHIVED_RESULT_VERSION } from '../exam/exam-store.ts';
-import type { ClassDraft } from '../new-class.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import { newVerificationCode } from '../secrets.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import { readOrReject, requireValid } from './archive-records.ts';

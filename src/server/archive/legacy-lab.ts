@@ -8,10 +8,10 @@ import type {
 } from '#classroom';
 import { findPlayedLevel } from '#released';
 
-import type { ActivityDefinition } from '../class-kinds.ts';
+import type { ActivityDefinition } from '../classes/class-kinds.ts';
+import type { ClassDraft } from '../classes/new-class.ts';
 import { type ActivitySources, draftActivity } from '../course/create-activity.ts';
 import { yieldIfBusy } from '../event-loop.ts';
-import type { ClassDraft } from '../new-class.ts';
 import { newId } from '../secrets.ts';
 import { toJson } from '../store/json.ts';
 import { readOrReject, requireValid } from './archive-records.ts';

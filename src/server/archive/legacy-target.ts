@@ -1,4 +1,4 @@
-import type { Course } from '../class-kinds.ts';
+import type { Course } from '../classes/class-kinds.ts';
 import type { SqlRow } from '../store/database.ts';
 import type { ArchiveTable } from './archive-records.ts';
 

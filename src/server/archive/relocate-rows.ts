@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
 import { classRecordSchema, getExpiryTime, getLevelStorageKey, MAX_RETENTION_DAYS } from '#classroom';
 import { DAY_MS, serializeCanonical } from '#kernel';
-import { fromClassRecord, toClassRecord } from '../class-format.ts';
-import { type AnyClass, withExpiry } from '../class-kinds.ts';
+import { fromClassRecord, toClassRecord } from '../classes/class-format.ts';
+import { type AnyClass, withExpiry } from '../classes/class-kinds.ts';
 import { mapInSlices, yieldIfBusy } from '../event-loop.ts';
 import { hashToken, newId } from '../secrets.ts';
 import { type ClassRow, fromClassRow } from '../store/class-rows.ts';

@@ -1,6 +1,6 @@
-import type { AnyClass } from '../class-kinds.ts';
+import type { AnyClass } from '../classes/class-kinds.ts';
+import { insertDraft } from '../classes/new-class.ts';
 import { yieldIfBusy } from '../event-loop.ts';
-import { insertDraft } from '../new-class.ts';
 import { newVerificationCode } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { type Database, inBatches, type Queries, type SqlRow, untyped } from '../store/database.ts';

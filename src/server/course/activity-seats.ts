@@ -1,5 +1,5 @@
 import type { ReportedDeskState } from '#classroom';
-import type { Activity } from '../class-kinds.ts';
+import type { Activity } from '../classes/class-kinds.ts';
 import { listRemovedWork } from '../history/history-store.ts';
 import { isStarted } from '../store/checkpoints.ts';
 import type { ClassStore } from '../store/class-store.ts';

@@ -1,5 +1,5 @@
 import { type Assessment, type FormName, getFormOfSeed, getOtherForm, toFormSeed } from '#exam';
-import type { Course, SeatIn } from '../class-kinds.ts';
+import type { Course, SeatIn } from '../classes/class-kinds.ts';
 import { createEnrollment } from '../exam/hosted-exam-service.ts';
 import type { ClassStore, Enrollment } from '../store/class-store.ts';
 import { loadActivities } from './course-record.ts';

@@ -7,7 +7,7 @@ import {
   type ReviewedRun,
 } from '#classroom';
 import { mapValues } from '#kernel';
-import { type AnyClass, type Course, isPretest, type Lab } from '../class-kinds.ts';
+import { type AnyClass, type Course, isPretest, type Lab } from '../classes/class-kinds.ts';
 import { findCourseOf } from '../history/history-store.ts';
 import type { ServerServices } from '../services.ts';
 import { withRunSeats } from '../team/team-seats.ts';

@@ -1,5 +1,5 @@
 import type { CourseActivity } from '#classroom';
-import type { Activity, AnyClass, Course } from '../class-kinds.ts';
+import type { Activity, AnyClass, Course } from '../classes/class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 
 /** Returns a course's activities. Any other class is its own only activity. */

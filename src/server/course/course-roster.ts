@@ -12,10 +12,16 @@ import {
 } from '#classroom';
 import { isWorking } from '#exam';
 import { startSession } from '../admission/seat-sessions.ts';
-import { type Activity, type Course, type ExamSession, isExamSession, type SeatIn } from '../class-kinds.ts';
+import {
+  type Activity,
+  type Course,
+  type ExamSession,
+  isExamSession,
+  type SeatIn,
+} from '../classes/class-kinds.ts';
 import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
 import { getSittingLimit, listSittings, type Sitting } from '../exam/sittings.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import { type ClassStore, type Enrollment, type SeatLinks, toNameColumns } from '../store/class-store.ts';
 import { inBatches } from '../store/database.ts';

@@ -9,9 +9,15 @@ import {
   type PlannedActivity,
 } from '#classroom';
 import { DAY_MS } from '#kernel';
-import { type Activity, type AnyClass, type Course, listClassIds, withExpiry } from '../class-kinds.ts';
-import { deriveClassId, getOrCreateClass, withParent } from '../new-class.ts';
-import { HttpError } from '../requests.ts';
+import {
+  type Activity,
+  type AnyClass,
+  type Course,
+  listClassIds,
+  withExpiry,
+} from '../classes/class-kinds.ts';
+import { deriveClassId, getOrCreateClass, withParent } from '../classes/new-class.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import { saveLabCheckpoints } from '../store/checkpoints.ts';
 import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';

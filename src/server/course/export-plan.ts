@@ -4,7 +4,7 @@ import {
   type PlannedActivity,
   type PlannedLab,
 } from '#classroom';
-import type { Activity, Course } from '../class-kinds.ts';
+import type { Activity, Course } from '../classes/class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { loadActivities } from './course-record.ts';
 

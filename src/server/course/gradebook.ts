@@ -20,11 +20,11 @@ import {
   type LabResult,
   toGradesByRule,
 } from '#classroom';
-import { toClassRecord } from '../class-format.ts';
-import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
+import { toClassRecord } from '../classes/class-format.ts';
+import type { Activity, AnyClass, Course, Lab, SeatIn } from '../classes/class-kinds.ts';
 import { mapInSlices } from '../event-loop.ts';
 import { findCourseOf, readHistory, readNamedHistory } from '../history/history-store.ts';
-import { gradeLabWork } from '../lab-grades.ts';
+import { gradeLabWork } from '../lab/lab-grades.ts';
 import type { ServerServices } from '../services.ts';
 import { withParticipation, withRunSeats } from '../team/team-seats.ts';
 import { type ActivitySeat, listActivitySeats, listAttemptSeats } from './activity-seats.ts';

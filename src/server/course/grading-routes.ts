@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { classRoutes, courseRoutes, deskRoutes } from '#api';
-import { addRoute } from '../add-route.ts';
-import { isCourseSeat } from '../class-kinds.ts';
+import { isCourseSeat } from '../classes/class-kinds.ts';
 import { getAuthorship } from '../history/authorship.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import { buildGradebook } from './gradebook.ts';
 import { previewGradingUpgrade, upgradeGrading } from './grading-version.ts';

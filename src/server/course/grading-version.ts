@@ -1,6 +1,6 @@
 import { getLevelStorageKey } from '#classroom';
 import { getLevelActivity } from '#session';
-import type { Activity, Course } from '../class-kinds.ts';
+import type { Activity, Course } from '../classes/class-kinds.ts';
 import { updateActivity, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { isUnused } from './activity-seats.ts';

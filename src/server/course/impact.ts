@@ -17,7 +17,7 @@ import {
   type TraineeImpact,
   WAITING_EXTENSION_MS,
 } from '#classroom';
-import type { Activity, AnyClass } from '../class-kinds.ts';
+import type { Activity, AnyClass } from '../classes/class-kinds.ts';
 import { mapInSlices } from '../event-loop.ts';
 import type { ServerServices } from '../services.ts';
 import { isStarted } from '../store/checkpoints.ts';

@@ -1,6 +1,6 @@
 import { type AttemptResult, isDeskConnected, type ReportedDeskState } from '#classroom';
-import type { AttemptVerifier } from '../attempt-verifier.ts';
-import { isLabSeat } from '../class-kinds.ts';
+import { isLabSeat } from '../classes/class-kinds.ts';
+import type { AttemptVerifier } from '../lab/attempt-verifier.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { fromJson } from '../store/json.ts';
 import { hasStartedLab } from './activity-seats.ts';

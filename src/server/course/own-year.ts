@@ -1,8 +1,8 @@
 import { getLevelStorageKey, getRoundSeed } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
-import { type Course, isLabSeat, type Lab, type SeatIn } from '../class-kinds.ts';
-import { HttpError } from '../requests.ts';
+import { type Course, isLabSeat, type Lab, type SeatIn } from '../classes/class-kinds.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { OwnYearResult } from '../verifier/build-own-year.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';

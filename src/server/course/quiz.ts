@@ -10,7 +10,7 @@ import {
 } from '#exam';
 import { mapValues } from '#kernel';
 import type { ExamSource } from '../exam/exam-content.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 
 /** An exam source that can also complete a question bank that it did not build. */
 export interface QuizSource extends ExamSource {

@@ -1,5 +1,5 @@
 import { type DeskOverview, type GradebookRow, getCutoff, REPORT_GRACE_MS } from '#classroom';
-import { type AnyClass, isLabSeat, type Lab, type SeatIn } from '../class-kinds.ts';
+import { type AnyClass, isLabSeat, type Lab, type SeatIn } from '../classes/class-kinds.ts';
 import { findCourseOf } from '../history/history-store.ts';
 import type { ServerServices } from '../services.ts';
 import { listActivitySeats } from './activity-seats.ts';

@@ -7,12 +7,12 @@ import {
   type LabResult,
   type OwnResult,
 } from '#classroom';
-import { addRoute } from '../add-route.ts';
 import { requireSeat } from '../admission/seat-sessions.ts';
-import { toClassRecord } from '../class-format.ts';
-import { isLabSeat } from '../class-kinds.ts';
+import { toClassRecord } from '../classes/class-format.ts';
+import { isLabSeat } from '../classes/class-kinds.ts';
 import { findCourseOf } from '../history/history-store.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import { buildGradebook, readLabResult } from './gradebook.ts';
 import { withDueReports } from './report-deadline.ts';

@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify';
 import { courseRoutes } from '#api';
 import type { CoursePlan } from '#classroom';
-import { addRoute } from '../add-route.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import { exportPlan } from './export-plan.ts';
 

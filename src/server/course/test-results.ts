@@ -1,5 +1,5 @@
 import { type Assessment, type CourseTestResults, type FormResult, gradeForm } from '#exam';
-import type { Course } from '../class-kinds.ts';
+import type { Course } from '../classes/class-kinds.ts';
 import { listSittings } from '../exam/sittings.ts';
 import type { ServerServices } from '../services.ts';
 import { loadActivities } from './course-record.ts';

@@ -1,8 +1,8 @@
 import type { FastifyInstance } from 'fastify';
 import { publicRoutes } from '#api';
-import { addRoute } from '../add-route.ts';
-import { isExamSeat } from '../class-kinds.ts';
-import { GuessRateLimiter } from '../guess-rate-limiter.ts';
+import { isExamSeat } from '../classes/class-kinds.ts';
+import { addRoute } from '../http/add-route.ts';
+import { GuessRateLimiter } from '../http/guess-rate-limiter.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';

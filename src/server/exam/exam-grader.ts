@@ -17,8 +17,8 @@ import {
   unmaskAnswer,
 } from '#exam';
 import { hashOf } from '#kernel';
-import { getTitlesByLanguage } from '../new-class.ts';
-import { HttpError } from '../requests.ts';
+import { getTitlesByLanguage } from '../classes/new-class.ts';
+import { HttpError } from '../http/requests.ts';
 import { newVerificationCode } from '../secrets.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import type { ExamSessionContent } from './exam-content.ts';

@@ -9,9 +9,9 @@ import {
 import type { SaveFile } from '#session';
 import { canAccess } from '../accounts/access-control.ts';
 import { readRequestedNames } from '../admission/seat-requests.ts';
-import type { ExamDefinition, ExamSession } from '../class-kinds.ts';
-import { type ClassDraft, getTitlesByLanguage } from '../new-class.ts';
-import { HttpError } from '../requests.ts';
+import type { ExamDefinition, ExamSession } from '../classes/class-kinds.ts';
+import { type ClassDraft, getTitlesByLanguage } from '../classes/new-class.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { toJson } from '../store/json.ts';

@@ -10,7 +10,7 @@ import type {
   UnverifiedLabDecision,
   WithdrawnTask,
 } from '#exam';
-import { isExamSession } from '../class-kinds.ts';
+import { isExamSession } from '../classes/class-kinds.ts';
 import { updateClass } from '../store/class-rows.ts';
 import { type Database, inBatches, type Queries } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';

@@ -21,8 +21,8 @@ import {
 } from '#exam';
 import { DAY_MS } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import type { ExamSession, SeatIn } from '../class-kinds.ts';
-import { HttpError } from '../requests.ts';
+import type { ExamSession, SeatIn } from '../classes/class-kinds.ts';
+import { HttpError } from '../http/requests.ts';
 import type { Enrollment } from '../store/class-store.ts';
 import { type ExamSessionContent, listKeyedTasks, stripSolutionAndHints } from './exam-content.ts';
 import type { CandidateRecord, ExamStore, LabRunReceipt } from './exam-store.ts';

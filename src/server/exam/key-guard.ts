@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import { publicRoutes } from '#api';
 import { getKeyFilePrefix, isPerformanceTask, type KeyHold, type KeySet, keySets } from '#exam';
 import { listArchivedKeyFiles } from '#released';
-import { addRoute } from '../add-route.ts';
+import { addRoute } from '../http/add-route.ts';
 import type { ServerServices } from '../services.ts';
 import { listRunningPapers, type Paper } from './running-papers.ts';
 

@@ -1,5 +1,5 @@
 import { DAY_MS } from '#kernel';
-import { type ExamSession, isPretest } from '../class-kinds.ts';
+import { type ExamSession, isPretest } from '../classes/class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 import { isAwaitingCandidates, isSecret, listRunningPapers, type Paper } from './running-papers.ts';

@@ -1,7 +1,7 @@
 import { getQuizReviewTime } from '#classroom';
 import type { OpenExtension, StoredExamSettings } from '#exam';
 import { DAY_MS } from '#kernel';
-import { type ExamSession, isExamSession, isPretest } from '../class-kinds.ts';
+import { type ExamSession, isExamSession, isPretest } from '../classes/class-kinds.ts';
 import { AdjustmentStore } from '../course/adjustment-store.ts';
 import { fromClassRow } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';

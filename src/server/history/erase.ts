@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import type { HistoryEntry, InstructorCommand, StoredTrainee } from '#classroom';
 import { deleteRequestsFor } from '../admission/seat-requests.ts';
-import { type AnyClass, listClassIds } from '../class-kinds.ts';
+import { type AnyClass, listClassIds } from '../classes/class-kinds.ts';
 import { lockClass } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { inBatches, type Queries } from '../store/database.ts';

@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { deskRoutes, historyRoutes } from '#api';
 import { listEntriesOfRemoval } from '#classroom';
-import { addRoute } from '../add-route.ts';
-import type { AnyClass } from '../class-kinds.ts';
-import { HttpError } from '../requests.ts';
+import type { AnyClass } from '../classes/class-kinds.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getAuthorship } from './authorship.ts';

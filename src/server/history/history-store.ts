@@ -5,7 +5,7 @@ import {
   type HistoryEntry,
   type HistoryRecord,
 } from '#classroom';
-import type { Activity, AnyClass, Course, SeatIn } from '../class-kinds.ts';
+import type { Activity, AnyClass, Course, SeatIn } from '../classes/class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson, toJson } from '../store/json.ts';

@@ -10,7 +10,7 @@ import {
 } from '#classroom';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import { readWorkGrades } from '../course/gradebook.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { lockClass } from '../store/class-rows.ts';

@@ -5,7 +5,7 @@ import {
   gradingSettings,
   type PolicyChange,
 } from '#classroom';
-import type { AnyClass } from '../class-kinds.ts';
+import type { AnyClass } from '../classes/class-kinds.ts';
 import { lockClass } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { appendHistory, findHistoryId, toHistoryActivity } from './history-store.ts';

@@ -6,10 +6,10 @@ import {
   type RemovalOptions,
   type RemovalPreview,
 } from '#classroom';
-import type { Activity, Course, SeatIn } from '../class-kinds.ts';
+import type { Activity, Course, SeatIn } from '../classes/class-kinds.ts';
 import { hasStarted, listActivitySeats, listAttemptSeats } from '../course/activity-seats.ts';
 import { readWorkGrades } from '../course/gradebook.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import { exists, lockClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';

@@ -1,6 +1,6 @@
 import { type HistoryEntry, toNameKey } from '#classroom';
 import { mergeAnswerKeys } from '#session';
-import type { Lab, SeatIn } from '../class-kinds.ts';
+import type { Lab, SeatIn } from '../classes/class-kinds.ts';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { findRunSeat } from '../team/team-seats.ts';

@@ -1,7 +1,7 @@
 import { type Authorship, findVoidingAfter, type HistoryEntry, hasAnyGrade } from '#classroom';
-import { withExpiry } from '../class-kinds.ts';
+import { withExpiry } from '../classes/class-kinds.ts';
 import { hasStarted, listActivitySeats } from '../course/activity-seats.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { exists, lockClass, updateActivity, updateCourse } from '../store/class-rows.ts';

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, placeholderName } from '#classroom';
-import type { Activity } from '../class-kinds.ts';
+import type { Activity } from '../classes/class-kinds.ts';
 import { createEnrollment } from '../exam/hosted-exam-service.ts';
 import { hashToken, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';

@@ -1,8 +1,8 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { type LtiSelection, ltiRoutes } from '#api';
-import { addRoute } from '../add-route.ts';
-import { getTitlesByLanguage } from '../new-class.ts';
-import { getBearerToken, HttpError } from '../requests.ts';
+import { getTitlesByLanguage } from '../classes/new-class.ts';
+import { addRoute } from '../http/add-route.ts';
+import { getBearerToken, HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import { describeError } from './call-platform.ts';
 import type { LtiContext } from './lti-context.ts';

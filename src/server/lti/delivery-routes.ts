@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import { classRoutes } from '#api';
 import type { UndeliveredGrades } from '#classroom';
-import { addRoute } from '../add-route.ts';
 import { loadActivities } from '../course/course-record.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { fromJson } from '../store/json.ts';
 import { RETRY_MESSAGE } from './grade-passback.ts';

@@ -1,6 +1,6 @@
 import { type DeliveryProblem, getLabActivity } from '#classroom';
 import { DAY_MS } from '#kernel';
-import { isLabSeat } from '../class-kinds.ts';
+import { isLabSeat } from '../classes/class-kinds.ts';
 import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
 import type { LtiContext } from './lti-context.ts';

@@ -1,11 +1,11 @@
 import { type GradingRule, gradingRules } from '#classroom';
 import { DAY_MS } from '#kernel';
 import { toChallengeId } from '#session';
-import type { Activity, ClassLabDefinition, ExamDefinition } from '../class-kinds.ts';
-import { draftRequestedLab } from '../draft-level.ts';
+import type { Activity, ClassLabDefinition, ExamDefinition } from '../classes/class-kinds.ts';
+import { draftRequestedLab } from '../classes/draft-level.ts';
+import { type ClassDraft, getOrCreateClass } from '../classes/new-class.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
-import { type ClassDraft, getOrCreateClass } from '../new-class.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import { hashToken, newPassword } from '../secrets.ts';
 import { deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
 import type { LtiContext } from './lti-context.ts';

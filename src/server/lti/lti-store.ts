@@ -1,6 +1,6 @@
 import { type ExpressionBuilder, type NotNull, sql } from 'kysely';
 import type { DeliveryProblem, GradingRule } from '#classroom';
-import type { Activity } from '../class-kinds.ts';
+import type { Activity } from '../classes/class-kinds.ts';
 import { newId } from '../secrets.ts';
 import { updateActivity } from '../store/class-rows.ts';
 import type { Database, Queries } from '../store/database.ts';

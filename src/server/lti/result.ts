@@ -1,4 +1,4 @@
-import type { LabGrade } from '../lab-grades.ts';
+import type { LabGrade } from '../lab/lab-grades.ts';
 
 /** A score to send to a platform, from 0 to 100 points. */
 export interface LtiScore {

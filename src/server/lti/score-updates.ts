@@ -1,7 +1,7 @@
 import type { ReportedDeskState } from '#classroom';
-import { isLabSeat, type Lab, type SeatIn } from '../class-kinds.ts';
+import { isLabSeat, type Lab, type SeatIn } from '../classes/class-kinds.ts';
 import { readKeptGrade } from '../history/history-store.ts';
-import { gradeLabWork } from '../lab-grades.ts';
+import { gradeLabWork } from '../lab/lab-grades.ts';
 import type { LtiContext } from './lti-context.ts';
 import type { LtiSeat } from './lti-store.ts';
 import { computeLabScore, parseStoredScore, serializeScore } from './result.ts';

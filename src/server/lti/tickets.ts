@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { EncryptJWT, jwtDecrypt } from 'jose';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 
 /**
  * Carries the outcome of a verified launch through the browser to a later request, on any server. Tickets are

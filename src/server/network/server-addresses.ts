@@ -1,8 +1,8 @@
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { admissionRoutes, type JoinAddress } from '#api';
-import { addRoute } from '../add-route.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { Queries } from '../store/database.ts';
 import { ALL_INTERFACES, listAddresses, type NetworkInterfaces, rankAddresses } from './adapters.ts';
 import { isFromOwnComputer } from './connection.ts';

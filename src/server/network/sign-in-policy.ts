@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { accountRoutes, publicRoutes, type ResponseOf } from '#api';
-import { addRoute } from '../add-route.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import { isFromHttpsProxy, isFromOwnComputer } from './connection.ts';
 import type { ServerAddresses } from './server-addresses.ts';

@@ -1,6 +1,6 @@
 import type { Selectable } from 'kysely';
-import { fromClassRecord, toClassRecord } from '../class-format.ts';
-import type { Activity, AnyClass, Course } from '../class-kinds.ts';
+import { fromClassRecord, toClassRecord } from '../classes/class-format.ts';
+import type { Activity, AnyClass, Course } from '../classes/class-kinds.ts';
 import type { Queries } from './database.ts';
 import { fromJson, toJson } from './json.ts';
 import type { Tables } from './tables.ts';

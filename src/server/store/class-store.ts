@@ -8,7 +8,7 @@ import {
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import type { RecordedRun } from '#session';
-import type { Activity, AnyClass, SeatIn } from '../class-kinds.ts';
+import type { Activity, AnyClass, SeatIn } from '../classes/class-kinds.ts';
 import { newId } from '../secrets.ts';
 import { AttemptResultStore } from './attempt-result-store.ts';
 import { type ClassRow, exists, fromClassRow, toSettingsColumn } from './class-rows.ts';

@@ -1,6 +1,6 @@
 import { getLevelStorageKey, hasOwnDesigns } from '#classroom';
 import type { CompiledLevel } from '#levels';
-import type { Lab, SeatIn } from '../class-kinds.ts';
+import type { Lab, SeatIn } from '../classes/class-kinds.ts';
 import type { ClassStore } from './class-store.ts';
 import { fromJson } from './json.ts';
 

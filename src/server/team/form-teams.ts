@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { divideIntoTeams, findFreeRole, type TeamSize } from '#classroom';
-import type { Course } from '../class-kinds.ts';
-import { HttpError } from '../requests.ts';
+import type { Course } from '../classes/class-kinds.ts';
+import { HttpError } from '../http/requests.ts';
 import { hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import { lockClass } from '../store/class-rows.ts';
 import type { Queries } from '../store/database.ts';

@@ -1,12 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import { labRoutes } from '#api';
 import type { TeamLineup } from '#classroom';
-import { addRoute } from '../add-route.ts';
-import { type Course, isCourseSeat, type Lab } from '../class-kinds.ts';
+import { type Course, isCourseSeat, type Lab } from '../classes/class-kinds.ts';
 import { listActivitySeats } from '../course/activity-seats.ts';
 import { getAuthorship } from '../history/authorship.ts';
 import { findCourseOf } from '../history/history-store.ts';
-import { HttpError } from '../requests.ts';
+import { addRoute } from '../http/add-route.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import { moveMember } from './move-member.ts';
 import { describeForInstructor, isTeamLab } from './team-seats.ts';

@@ -1,8 +1,8 @@
 import type { Authorship } from '#classroom';
-import type { Course, Lab, SeatIn } from '../class-kinds.ts';
+import type { Course, Lab, SeatIn } from '../classes/class-kinds.ts';
 import { appendHistory } from '../history/history-store.ts';
 import { describeWorkRemoval } from '../history/remove.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import { lockClass } from '../store/class-rows.ts';

@@ -1,5 +1,5 @@
 import { hasStartedLab } from '../course/activity-seats.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
 import type { Queries } from '../store/database.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import { listEventsAfter, listMembers, lockTeam, type Member, replaceDeskToken } from './team-store.ts';

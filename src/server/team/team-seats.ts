@@ -1,5 +1,5 @@
 import { type GradebookCell, type ReportedDeskState, type Teammate, withPredecessors } from '#classroom';
-import type { Lab, SeatIn } from '../class-kinds.ts';
+import type { Lab, SeatIn } from '../classes/class-kinds.ts';
 import { type ActivitySeat, hasStartedLab } from '../course/activity-seats.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';

@@ -7,8 +7,8 @@ import {
   type TeamEvent,
   type TeamUpdate,
 } from '#classroom';
-import { toOwnCommand } from '../command-recipients.ts';
-import { HttpError } from '../requests.ts';
+import { HttpError } from '../http/requests.ts';
+import { toOwnCommand } from '../lab/command-recipients.ts';
 import { newId } from '../secrets.ts';
 import { batchCalls } from '../store/batch-calls.ts';
 import type { ClassStore } from '../store/class-store.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import { type AttemptResult, getRunSeed, type ReportedFinding } from '#classroom';
-import { isLabSeat } from '../class-kinds.ts';
+import { isLabSeat } from '../classes/class-kinds.ts';
 import { findCheckpoints } from '../store/checkpoints.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { readSeatLevel } from '../store/seat-levels.ts';

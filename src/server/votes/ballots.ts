@@ -1,6 +1,6 @@
 import type { Ballot, Vote } from '#classroom';
-import type { Course, SeatIn } from '../class-kinds.ts';
-import { HttpError } from '../requests.ts';
+import type { Course, SeatIn } from '../classes/class-kinds.ts';
+import { HttpError } from '../http/requests.ts';
 import type { ServerServices } from '../services.ts';
 import { findChoice, findOpenPoll, storeVote } from './vote-store.ts';
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import { courseRoutes } from '#api';
 import { POLL_LEASE_MS } from '#classroom';
-import { addRoute } from '../add-route.ts';
+import { addRoute } from '../http/add-route.ts';
 import type { ServerServices } from '../services.ts';
 import { closePoll, countVotes, openPoll } from './vote-store.ts';
 

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { ApiCall } from '#api';
 import type { ClassRecord, Gradebook } from '#classroom';
-import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
+import type { InstructorApi } from '../../../src/app/classroom/instructor/data/instructor-api.ts';
 import { createArchive } from '../../../src/app/classroom/instructor/retention/create-archive.ts';
 import { readArchive } from '../../../src/app/classroom/instructor/retention/read-archive.ts';
 import type { ArchiveRecords, ArchiveRows } from '../../../src/server/archive/archive-records.ts';

@@ -1,7 +1,7 @@
 import { onTestFinished, vi } from 'vitest';
 import type { AttemptResult, DeskProgress } from '#classroom';
 import { ClassStore, type Database } from '#server';
-import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
+import { AttemptVerifier } from '../../../src/server/lab/attempt-verifier.ts';
 import { GradePassback } from '../../../src/server/lti/grade-passback.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { findFreePort } from '../free-port.ts';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CONTROL_LEASE_MS } from '#classroom';
-import { DeskRemoteControl } from '../../../src/app/classroom/instructor/desk-remote-control.ts';
+import { DeskRemoteControl } from '../../../src/app/classroom/instructor/watch/desk-remote-control.ts';
 
 function watch() {
   vi.useFakeTimers();

@@ -10,8 +10,12 @@ import type { ExamQuestion, QuestionStatistics } from '#exam';
 import { initI18n, loadTranslations } from '#i18n';
 import { err, ok } from '#kernel';
 import { createSession, type Session } from '#session';
+import type { InstructorApi } from '../../../src/app/classroom/instructor/data/instructor-api.ts';
+import {
+  getRunHighlights,
+  haveSameCauses,
+} from '../../../src/app/classroom/instructor/debrief/run-highlights.ts';
 import { listCommonFindings } from '../../../src/app/classroom/instructor/findings/common-findings.ts';
-import type { InstructorApi } from '../../../src/app/classroom/instructor/instructor-api.ts';
 import {
   listDebriefContents,
   selectContrastingRuns,
@@ -32,7 +36,6 @@ import {
 } from '../../../src/app/classroom/instructor/presenter/quiz-review.ts';
 import { findSlide, getPoll, listSlides } from '../../../src/app/classroom/instructor/presenter/slides.ts';
 import { tallyObjectives } from '../../../src/app/classroom/instructor/presenter/tallies.ts';
-import { getRunHighlights, haveSameCauses } from '../../../src/app/classroom/instructor/run-highlights.ts';
 import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';

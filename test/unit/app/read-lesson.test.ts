@@ -1,8 +1,8 @@
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it, vi } from 'vitest';
-import { commandsToLessonSteps } from '../../../src/app/classroom/instructor/lesson-file.ts';
-import { addLessonFaults } from '../../../src/app/classroom/instructor/level-from-lesson.ts';
-import { readLesson } from '../../../src/app/classroom/instructor/read-lesson.ts';
+import { commandsToLessonSteps } from '../../../src/app/classroom/instructor/lesson/lesson-file.ts';
+import { addLessonFaults } from '../../../src/app/classroom/instructor/lesson/level-from-lesson.ts';
+import { readLesson } from '../../../src/app/classroom/instructor/lesson/read-lesson.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const RUNNING = '06-somebody-elses-cluster';

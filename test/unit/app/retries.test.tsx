@@ -7,8 +7,8 @@ import { err, ok } from '#kernel';
 import {
   type InstructorApi,
   InstructorApiProvider,
-} from '../../../src/app/classroom/instructor/instructor-api.ts';
-import { useSeatRuns } from '../../../src/app/classroom/instructor/use-seat-runs.ts';
+} from '../../../src/app/classroom/instructor/data/instructor-api.ts';
+import { useSeatRuns } from '../../../src/app/classroom/instructor/debrief/use-seat-runs.ts';
 import { RETRY_MS } from '../../../src/app/platform/api/use-api-query.ts';
 import { useRetry } from '../../../src/app/platform/api/use-polling.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';

@@ -6,7 +6,7 @@ import * as api from '#api';
 import { clientMessageSchema } from '#classroom';
 import { readonlyArray, trusted } from '#schema';
 import { route } from '../../../src/api/route.ts';
-import { addRoute } from '../../../src/server/add-route.ts';
+import { addRoute } from '../../../src/server/http/add-route.ts';
 import { startTestServer, type TestServer } from '../../support/class/test-server.ts';
 
 type Endpoint = Pick<api.RouteDefinition<string, unknown, unknown, unknown>, 'method' | 'path'>;

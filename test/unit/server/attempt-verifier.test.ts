@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { Desk, gradingRules, selectCountedAttempt } from '#classroom';
 import { createSession } from '#session';
-import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
-import { isLabSeat } from '../../../src/server/class-kinds.ts';
+import { isLabSeat } from '../../../src/server/classes/class-kinds.ts';
+import { AttemptVerifier } from '../../../src/server/lab/attempt-verifier.ts';
 import { RunVerifier } from '../../../src/server/verifier/run-verifier.ts';
 import { ReplayError } from '../../../src/server/verifier/verifier-process.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';

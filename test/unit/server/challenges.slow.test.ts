@@ -5,7 +5,7 @@ import { type Command, type Design, readDesign } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { getDesignKey, getDesignScores, rememberDesignScores } from '#session';
 import { buildAttemptTable } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
-import { buildClassResultsTable } from '../../../src/app/classroom/instructor/results.ts';
+import { buildClassResultsTable } from '../../../src/app/classroom/instructor/results/results.ts';
 import { readExamLabIfEligible } from '../../../src/courseware/questions/read-exams.ts';
 import type { VerifierRequest } from '../../../src/server/verifier/verifier-requests.ts';
 import { getBuiltInLevel, readLevelFile } from '../../levels/support.ts';

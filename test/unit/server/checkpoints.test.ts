@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEntry, ReportedDeskState } from '#classroom';
-import { nextDeskState } from '../../../src/server/desk-state.ts';
+import { nextDeskState } from '../../../src/server/desk/desk-state.ts';
 import { selectCheckpoints } from '../../../src/server/store/checkpoints.ts';
 
 type Report = readonly [second: number, now: number, hints: number];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ClassSettings } from '#classroom';
-import { fromClassRecord, toClassRecord } from '../../../src/server/class-format.ts';
+import { fromClassRecord, toClassRecord } from '../../../src/server/classes/class-format.ts';
 
 const common = {
   title: 'June',

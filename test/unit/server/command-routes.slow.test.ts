@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { CONTROL_LEASE_MS, Desk, OFFLINE_AFTER_MS } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
-import { ControlLeases } from '../../../src/server/control-leases.ts';
+import { ControlLeases } from '../../../src/server/desk/control-leases.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { outcomeOf, startTestServer } from '../../support/class/test-server.ts';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlannedQuiz } from '#classroom';
 import { gradeLab } from '#exam';
 import { DAY_MS } from '#kernel';
-import { deleteExpiredClasses } from '../../../src/server/retention.ts';
+import { deleteExpiredClasses } from '../../../src/server/classes/retention.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FailedAttemptCounter } from '../../../src/server/failed-attempt-counter.ts';
+import { FailedAttemptCounter } from '../../../src/server/http/failed-attempt-counter.ts';
 
 it('temporarily blocks only the address that made too many failed attempts', () => {
   let now = 1000;

@@ -6,7 +6,7 @@ import { DAY_MS } from '#kernel';
 import { ClassStore, openPostgres } from '#server';
 import { gradebookTables } from '../../../src/app/classroom/instructor/course/gradebook-export.ts';
 import { describeChange } from '../../../src/app/classroom/instructor/history/history-text.ts';
-import { deleteExpiredClasses } from '../../../src/server/retention.ts';
+import { deleteExpiredClasses } from '../../../src/server/classes/retention.ts';
 import { DetachedRows } from '../../../src/server/store/detached-rows.ts';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Instructor } from '../../support/class/archive-client.ts';

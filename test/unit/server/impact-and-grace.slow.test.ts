@@ -3,7 +3,10 @@ import type { LabResults } from '#api';
 import type { ActivityUpdate, ProposedChange } from '#classroom';
 import { DAY_MS } from '#kernel';
 import { reportAsItStands } from '#session';
-import { describeClosedDesk, findPassedCutoff } from '../../../src/app/classroom/instructor/closed-desk.ts';
+import {
+  describeClosedDesk,
+  findPassedCutoff,
+} from '../../../src/app/classroom/instructor/dashboard/closed-desk.ts';
 import { correctReportFor } from '../../support/cases.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';

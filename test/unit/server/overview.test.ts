@@ -3,8 +3,8 @@ import { Desk, type ReportedDeskState } from '#classroom';
 import { ms } from '#kernel';
 import { ClassStore, openSqlite } from '#server';
 import { createSession } from '#session';
-import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
-import { ClassOverviewService } from '../../../src/server/overview.ts';
+import { AttemptVerifier } from '../../../src/server/lab/attempt-verifier.ts';
+import { ClassOverviewService } from '../../../src/server/lab/overview.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
 

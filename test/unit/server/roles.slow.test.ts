@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ClassRecord, getLevelStorageKey } from '#classroom';
 import { simVersion } from '#domain';
 import { InstructorAccounts } from '#server';
-import type { Lab } from '../../../src/server/class-kinds.ts';
+import type { Lab } from '../../../src/server/classes/class-kinds.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';

@@ -3,7 +3,7 @@ import { getRunSeed } from '#classroom';
 import { lostUserMs } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { createSession, getParSoFar, hasRepeatedIncident, isQuietShift, runScript } from '#session';
-import { draftLab } from '../../../src/server/new-class.ts';
+import { draftLab } from '../../../src/server/classes/new-class.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { startVariant } from '../../support/level-variants.ts';
 import { shiftIds } from '../../support/real-time-shift.ts';

@@ -4,19 +4,19 @@ import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
 
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
-import { ChallengeClassDebrief } from './challenge-class-debrief.tsx';
-import { ClassDashboard } from './class-dashboard.tsx';
-import { ClassDebrief } from './class-debrief.tsx';
-import { ClassUnavailablePage } from './class-unavailable-page.tsx';
+import { ClassUnavailablePage } from './controls/class-unavailable-page.tsx';
 import { CourseDashboard } from './course/course-dashboard.tsx';
 import { NewCoursePage } from './course/new-course-page.tsx';
 import { NEW_COURSE_ID } from './course/plan-draft.ts';
+import { ClassDashboard } from './dashboard/class-dashboard.tsx';
+import { useClassSnapshot } from './data/use-class.ts';
+import { ChallengeClassDebrief } from './debrief/challenge-class-debrief.tsx';
+import { ClassDebrief } from './debrief/class-debrief.tsx';
+import { YearClassDebrief } from './debrief/year-class-debrief.tsx';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
-import { NewStandalonePage } from './new-standalone-page.tsx';
-import { DesignProjector, LabProjector, YearProjector } from './projector.tsx';
-import { useClassSnapshot } from './use-class.ts';
-import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
-import { YearClassDebrief } from './year-class-debrief.tsx';
+import { NewStandalonePage } from './home/new-standalone-page.tsx';
+import { DesignProjector, LabProjector, YearProjector } from './watch/projector.tsx';
+import { SeatDebrief, WatchDeskScreen } from './watch/watch-desk-screen.tsx';
 
 const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
 const SlipsPage = lazyView(async () => (await import('./admission/slips-page.tsx')).SlipsPage);

@@ -2,10 +2,10 @@ import { useTranslation } from 'react-i18next';
 import type { InstructorSubroute } from '../../platform/routes/route.ts';
 import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { InstructorSession, SignInForm } from './account/instructor-session.tsx';
 import { AtOwnAddress } from './admission/own-address.tsx';
 import { ClassViewRouter } from './class-pages.tsx';
-import { InstructorHomePage } from './instructor-home-page.tsx';
-import { InstructorSession, SignInForm } from './instructor-session.tsx';
+import { InstructorHomePage } from './home/instructor-home-page.tsx';
 
 /** The instructor dashboard. After sign-in, it shows the class list or the selected class. */
 export function InstructorScreen({

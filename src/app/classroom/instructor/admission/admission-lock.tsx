@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { admissionRoutes } from '#api';
-import { ApiPostButton } from '../action-button.tsx';
+import { ApiPostButton } from '../controls/action-button.tsx';
 
 interface AdmissionLockProps {
   readonly classId: string;

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { admissionRoutes, type SeatRequest } from '#api';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
-import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { useChanges, useInstructorQuery } from '../data/instructor-api.ts';
 
 const POLL_MS = 2000;
 

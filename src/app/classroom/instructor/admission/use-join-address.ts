@@ -1,5 +1,5 @@
 import { admissionRoutes, type JoinAddress } from '#api';
-import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { useChanges, useInstructorQuery } from '../data/instructor-api.ts';
 
 const POLL_MS = 5000;
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|\[::1\])$/;

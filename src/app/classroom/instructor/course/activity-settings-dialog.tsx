@@ -16,8 +16,8 @@ import { CheckboxField, FieldGroup } from '../../../shell/controls/choice.tsx';
 import { InputField, SelectField } from '../../../shell/controls/field.tsx';
 import { readNumber, readText } from '../../../shell/controls/form.tsx';
 import { formatModuleTitle } from '../../../shell/module-title.ts';
+import { ApiFormDialog, type FormOutcome } from '../controls/form-controls.tsx';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
-import { ApiFormDialog, type FormOutcome } from '../form-controls.tsx';
 import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 import { readTeamSize, TeamSizeField } from './team-dialog.tsx';
 

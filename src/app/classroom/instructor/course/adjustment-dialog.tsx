@@ -12,11 +12,11 @@ import { InputField } from '../../../shell/controls/field.tsx';
 import { readNumber, readText } from '../../../shell/controls/form.tsx';
 import { formatDateTime, type NamedActivity } from '../../trainee/activity-text.ts';
 import { describeAdjustment, describeGradeWithoutOverride } from '../../trainee/grade-text.ts';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
+import type { SendChange } from '../data/instructor-api.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
-import { ApiFormDialog } from '../form-controls.tsx';
 import { useHistory } from '../history/history-dialog.tsx';
 import { describeChange, listFollowUps } from '../history/history-text.ts';
-import type { SendChange } from '../instructor-api.ts';
 import { useAdjustments } from './use-adjustments.ts';
 
 function readAdjustment(form: FormData): Adjustment {

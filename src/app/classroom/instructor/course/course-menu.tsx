@@ -5,8 +5,8 @@ import { type ClassRecord, type CoursePlan, MAX_DISPLAY_NAME_LENGTH } from '#cla
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { navigate } from '../../../platform/routes/use-route.ts';
 import { downloadText } from '../../../shell/download.ts';
-import { ApiFormDialog, NameField } from '../form-controls.tsx';
-import type { SendChange } from '../instructor-api.ts';
+import { ApiFormDialog, NameField } from '../controls/form-controls.tsx';
+import type { SendChange } from '../data/instructor-api.ts';
 import { RecordMenu } from '../retention/retention-controls.tsx';
 import { NEW_COURSE_ROUTE, storeDraft } from './plan-draft.ts';
 import { formatPlanFile } from './plan-file.ts';

@@ -1,5 +1,5 @@
 import type { Gradebook } from '#classroom';
-import type { SendChange } from '../instructor-api.ts';
+import type { SendChange } from '../data/instructor-api.ts';
 
 export interface CoursePageProps {
   readonly gradebook: Gradebook;

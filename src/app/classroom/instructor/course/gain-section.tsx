@@ -13,7 +13,7 @@ import {
   GainHeaders,
   TopicGainTable,
 } from '../../../study/assessment/gain-table.tsx';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 
 /** Reloads the results whenever the trainees or their tests change in the gradebook. */
 function useTestResults({ course, activities, rows }: Gradebook) {

@@ -7,10 +7,10 @@ import { ActivityResult } from '../../trainee/activity-result.tsx';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
 import { describeSittings } from '../../trainee/exam-sittings.tsx';
 import { listGradeNotes } from '../../trainee/grade-text.ts';
-import { AttemptsDialog } from '../attempts-dialog.tsx';
+import { AttemptsDialog } from '../dashboard/attempts-dialog.tsx';
+import type { SendChange } from '../data/instructor-api.ts';
 import { hrefOfExamPage } from '../exam/exam-subpage.ts';
 import { LateWorkButtons } from '../exam/late-work-buttons.tsx';
-import type { SendChange } from '../instructor-api.ts';
 import { AdjustmentDialog } from './adjustment-dialog.tsx';
 
 interface GradeCellProps {

@@ -17,8 +17,13 @@ import { i18n, t } from '#i18n';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { withNames } from '../../trainee/activity-text.ts';
 import { formatYesNo } from '../../trainee/grade-text.ts';
-import { formatDiagnosisGrade } from '../diagnosis-text.ts';
-import { getResultFormat, listScoreColumns, type ScoreColumn, toGradeCell } from '../result-formats.ts';
+import { formatDiagnosisGrade } from '../results/diagnosis-text.ts';
+import {
+  getResultFormat,
+  listScoreColumns,
+  type ScoreColumn,
+  toGradeCell,
+} from '../results/result-formats.ts';
 import type { CellValue, Table } from '../spreadsheet/table.ts';
 import { withParticipationColumn } from '../teams/participation-column.ts';
 import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';

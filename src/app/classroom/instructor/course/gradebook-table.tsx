@@ -7,7 +7,7 @@ import { RowButton } from '../../trainee/activity-item.tsx';
 import { type NamedActivity, withNames } from '../../trainee/activity-text.ts';
 import { describeWeight, formatTotal } from '../../trainee/grade-text.ts';
 import { TotalBreakdown } from '../../trainee/total-breakdown.tsx';
-import type { SendChange } from '../instructor-api.ts';
+import type { SendChange } from '../data/instructor-api.ts';
 import { GradeCell } from './grade-cell.tsx';
 import { sortByName } from './gradebook-export.ts';
 

@@ -2,12 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { classRoutes } from '#api';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { download, downloadText } from '../../../shell/download.ts';
+import { MoreMenu } from '../controls/more-menu.tsx';
 import { buildFindingsTable } from '../findings/findings-export.ts';
 import { HistoryButton } from '../history/history-dialog.tsx';
 import { UndeliveredGradesNotice } from '../lms/undelivered-grades.tsx';
-import { MoreMenu } from '../more-menu.tsx';
+import { useResultExport } from '../results/use-result-export.tsx';
 import { formatCsv } from '../spreadsheet/csv.ts';
-import { useResultExport } from '../use-result-export.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
 import { GainSection } from './gain-section.tsx';
 import {

@@ -4,7 +4,7 @@ import { courseRoutes } from '#api';
 import { gradingRules } from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
-import { ApiFormDialog } from '../form-controls.tsx';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
 import { useImpactCheck } from '../impact/use-impact-check.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
 

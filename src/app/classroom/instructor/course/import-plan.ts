@@ -10,8 +10,8 @@ import {
   parseWithSchema,
 } from '#levels';
 import { toChallengeId } from '#session';
-import { FaultTargetChecker, type LessonErrorCollectors } from '../lesson-targets.ts';
-import { parseYamlUpload } from '../yaml-upload.ts';
+import { parseYamlUpload } from '../controls/yaml-upload.ts';
+import { FaultTargetChecker, type LessonErrorCollectors } from '../lesson/lesson-targets.ts';
 
 export interface PlanContext {
   readonly language: string;

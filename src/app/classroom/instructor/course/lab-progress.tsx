@@ -13,12 +13,12 @@ import { hrefOf } from '../../../platform/routes/route.ts';
 import { SectionCard } from '../../../shell/controls/card.tsx';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
 import { formatTeammates } from '../../trainee/team/role-text.ts';
-import { formatDeskStatus } from '../desk-status-text.ts';
-import { LowerHandButton } from '../lower-hand-button.tsx';
-import { useObjectiveTitles } from '../objective-titles.ts';
+import { formatDeskStatus } from '../dashboard/desk-status-text.ts';
+import { LowerHandButton } from '../dashboard/lower-hand-button.tsx';
+import { useObjectiveTitles } from '../data/objective-titles.ts';
+import { useClassSnapshot } from '../data/use-class.ts';
 import { MoveMemberButton } from '../teams/move-member-dialog.tsx';
 import { listLoneTrainees, useLineup } from '../teams/use-lineup.ts';
-import { useClassSnapshot } from '../use-class.ts';
 
 /** Shows how many trainees are at each objective of a lab, and who is stuck where. */
 export function LabProgress({ activity: { id, name } }: { readonly activity: NamedActivity }) {

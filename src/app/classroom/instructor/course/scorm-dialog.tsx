@@ -6,8 +6,8 @@ import type { ScormVersion } from '#lms';
 import { TRANSFER_TIMEOUT_MS } from '../../../platform/api/api-request.ts';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { download } from '../../../shell/download.ts';
-import { ApiFormDialog } from '../form-controls.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
+import { useInstructorApi } from '../data/instructor-api.ts';
 
 /** Downloads a course as a SCORM package. */
 export function ScormDialog(props: { readonly course: ClassRecord; readonly onClose: () => void }) {

@@ -1,6 +1,6 @@
 import type { PlannedActivity } from '#classroom';
 import { levelActivities } from '#session';
-import type { LevelChoice } from '../level-choices.ts';
+import type { LevelChoice } from '../home/level-choices.ts';
 
 /** An exam earns one unit of weight for this many minutes. A lab has a weight of 1. */
 const EXAM_MINUTES_PER_WEIGHT = 10;

@@ -4,7 +4,7 @@ import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { readNumber } from '../../../shell/controls/form.tsx';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
-import { ApiFormDialog, type FormOutcome } from '../form-controls.tsx';
+import { ApiFormDialog, type FormOutcome } from '../controls/form-controls.tsx';
 
 export const readTeamSize = (form: FormData): TeamSize | undefined =>
   teamSizes.find((size) => size === readNumber(form, 'teams'));

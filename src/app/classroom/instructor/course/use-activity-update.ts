@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { courseRoutes } from '#api';
 import type { ActivityUpdate } from '#classroom';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
-import type { FormOutcome } from '../form-controls.tsx';
+import type { FormOutcome } from '../controls/form-controls.tsx';
 import { useImpactCheck } from '../impact/use-impact-check.tsx';
 import type { CoursePageProps } from './course-page-props.ts';
 

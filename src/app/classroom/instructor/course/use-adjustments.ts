@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import { deskRoutes } from '#api';
 import type { Adjustment, GradebookRow } from '#classroom';
 import { ok } from '#kernel';
-import type { FormOutcome } from '../form-controls.tsx';
+import type { FormOutcome } from '../controls/form-controls.tsx';
+import type { SendChange } from '../data/instructor-api.ts';
 import { useImpactCheck } from '../impact/use-impact-check.tsx';
-import type { SendChange } from '../instructor-api.ts';
 
 type SaveAdjustments = (
   changes: readonly { readonly activity: string; readonly adjustment: Adjustment }[],

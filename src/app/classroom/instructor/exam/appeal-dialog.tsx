@@ -10,7 +10,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
 import { SubmittedTask, usePaperReview } from './paper-page.tsx';
 
 /** Shows an appeal with the candidate's answer and the simulator's result, and lets the instructor reply. */

@@ -9,7 +9,7 @@ import { Form } from '../../../shell/controls/form.tsx';
 import { TextInput } from '../../../shell/controls/input.tsx';
 import { HostedCertificateSheet } from '../../hosted-exam/hosted-exam-certificate.tsx';
 import { useJoinAddress } from '../admission/use-join-address.ts';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 import type { SessionRequest } from './use-exam-session.ts';
 

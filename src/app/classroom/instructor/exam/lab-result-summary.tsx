@@ -8,7 +8,7 @@ import { fillRunPlaceholders } from '#session';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
 import { GradedTask } from '../../../study/exam/task/graded-task.tsx';
 import { useTaskTitleLabel } from '../../../study/exam/task/task-titles.ts';
-import { formatWeaknesses } from '../weakness-text.ts';
+import { formatWeaknesses } from '../results/weakness-text.ts';
 
 /** Replays a lab and shows its grade, downtime and objectives, or a performance task's checks. */
 export function LabResultSummary(props: {

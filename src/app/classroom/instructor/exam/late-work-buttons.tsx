@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { examRoutes } from '#api';
 import { ActionButton } from '../../../shell/controls/button.tsx';
-import type { SendChange } from '../instructor-api.ts';
+import type { SendChange } from '../data/instructor-api.ts';
 
 interface LateWorkButtonsProps {
   readonly seat: string;

@@ -13,7 +13,7 @@ import { SectionCard } from '../../../shell/controls/card.tsx';
 import { CheckboxField, RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { InputField, type InputFieldProps, SelectField } from '../../../shell/controls/field.tsx';
 import { Form } from '../../../shell/controls/form.tsx';
-import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorApi, useInstructorQuery } from '../data/instructor-api.ts';
 import { useRetentionHint } from '../retention/retention-controls.tsx';
 import { formatDateTimeInput } from './date-time-input.ts';
 

@@ -5,7 +5,7 @@ import { Card } from '../../../shell/controls/card.tsx';
 import { ErrorBoundary } from '../../../shell/error-boundary.tsx';
 import { formatAssessmentScore, useDateTimeFormatter } from '../../../study/exam/exam-summary.ts';
 import { QuestionView } from '../../../study/questions/question.tsx';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 import { LabResultSummary } from './lab-result-summary.tsx';
 

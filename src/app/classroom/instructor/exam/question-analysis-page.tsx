@@ -7,7 +7,7 @@ import { useTaskTitleLabel } from '../../../study/exam/task/task-titles.ts';
 import { Exhibit } from '../../../study/questions/exhibit/exhibit.tsx';
 import { QuestionStem } from '../../../study/questions/question-stem.tsx';
 import { formatPercentage } from '../../trainee/activity-text.ts';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 
 const formatShare = (count: number, of: number) => formatPercentage((100 * count) / of);

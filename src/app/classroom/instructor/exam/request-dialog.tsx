@@ -1,7 +1,7 @@
 import { err, ok } from '#kernel';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { InputField, type InputFieldProps } from '../../../shell/controls/field.tsx';
-import { ApiFormDialog } from '../form-controls.tsx';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
 
 export const MINUTES_INPUT = { type: 'number', min: 0, max: 600 } as const;
 

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { type ApiCall, examRoutes } from '#api';
 import type { ExamSessionOverview } from '#exam';
 import type { ApiError } from '../../../platform/api/api-request.ts';
-import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorApi, useInstructorQuery } from '../data/instructor-api.ts';
 
 const POLL_MS = 2000;
 

@@ -11,7 +11,7 @@ import type { Command } from '#domain';
 import { formatNumber, i18n, selectTranslation, t, translate } from '#i18n';
 import { formatComponentName } from '../../../play/room/incident/component-name.ts';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
-import { formatElapsedTime } from '../elapsed-time.ts';
+import { formatElapsedTime } from '../dashboard/elapsed-time.ts';
 
 const nameObjective = ({ titles = {} }: ReportedFinding, id: string): string =>
   selectTranslation(titles, i18n.language) ?? id;

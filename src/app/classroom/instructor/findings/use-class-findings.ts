@@ -3,7 +3,7 @@ import { classRoutes } from '#api';
 import type { ClassFindings } from '#classroom';
 import { ok } from '#kernel';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
 
 const POLL_MS = 1000;
 

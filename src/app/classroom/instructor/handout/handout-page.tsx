@@ -5,9 +5,9 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf, type InstructorSubroute } from '../../../platform/routes/route.ts';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
-import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+import { ClassUnavailablePage } from '../controls/class-unavailable-page.tsx';
 
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 import { LabSheet } from './lab-sheet.tsx';
 import { TimetableSheet } from './timetable-sheet.tsx';
 import { useDerivedExplanations } from './use-derived-explanations.ts';

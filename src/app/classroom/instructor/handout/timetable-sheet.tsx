@@ -4,7 +4,7 @@ import type { CourseActivity } from '#classroom';
 import { SheetSection } from '../../../play/print/sheet-section.tsx';
 import { withNames } from '../../trainee/activity-text.ts';
 import { addMinutes, listInterludes } from '../../trainee/timetable.ts';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 
 interface TimetableRow {
   readonly name: string;

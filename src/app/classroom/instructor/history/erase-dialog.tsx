@@ -8,7 +8,7 @@ import { Card } from '../../../shell/controls/card.tsx';
 import { ConfirmDialog, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
-import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { useChanges, useInstructorQuery } from '../data/instructor-api.ts';
 
 /** Lists everyone whom a course, class or exam session stores, and erases one of them permanently. */
 export function EraseDialog({

@@ -7,8 +7,8 @@ import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { RadioGroupField } from '../../../shell/controls/choice.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
 import { readText } from '../../../shell/controls/form.tsx';
-import { ApiFormDialog } from '../form-controls.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
+import { useInstructorApi } from '../data/instructor-api.ts';
 import { describeGradeChoice, listMemberGrades } from './history-text.ts';
 
 /** Removes a trainee or a team from a lab, quiz or exam, and asks what happens to their grades. */

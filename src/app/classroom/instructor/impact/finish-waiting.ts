@@ -2,8 +2,8 @@ import { deskRoutes, labRoutes } from '#api';
 import { type ChangeImpact, WAITING_EXTENSION_MS } from '#classroom';
 import { t } from '#i18n';
 import type { ApiError } from '../../../platform/api/api-request.ts';
-import type { InstructorApi } from '../instructor-api.ts';
-import { withRandomCommandId } from '../instructor-commands.ts';
+import type { InstructorApi } from '../data/instructor-api.ts';
+import { withRandomCommandId } from '../data/instructor-commands.ts';
 
 /** Lists the trainees whose run an extension would let finish, once for each lab. */
 export const listWaitingRuns = ({ trainees }: ChangeImpact) =>

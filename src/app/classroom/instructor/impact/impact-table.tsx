@@ -7,8 +7,8 @@ import {
   type TraineeImpact,
 } from '#classroom';
 import { formatDecimal, formatPercentage, withNames } from '../../trainee/activity-text.ts';
+import type { SendChange } from '../data/instructor-api.ts';
 import { LateWorkButtons } from '../exam/late-work-buttons.tsx';
-import type { SendChange } from '../instructor-api.ts';
 import '../../trainee/grading.css';
 
 const isWaiting = ({ interruptions }: TraineeImpact): boolean =>

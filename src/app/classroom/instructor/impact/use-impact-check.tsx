@@ -7,7 +7,7 @@ import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, DialogBody, ModalDialog } from '../../../shell/controls/dialog.tsx';
-import { useChanges, useInstructorApi } from '../instructor-api.ts';
+import { useChanges, useInstructorApi } from '../data/instructor-api.ts';
 import { extendWaitingRuns, listWaitingRuns } from './finish-waiting.ts';
 import { ImpactTable } from './impact-table.tsx';
 

@@ -4,7 +4,7 @@ import { classRoutes } from '#api';
 import type { UndeliveredGrades } from '#classroom';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
-import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { useChanges, useInstructorQuery } from '../data/instructor-api.ts';
 import './undelivered-grades.css';
 
 const POLL_MS = 4000;

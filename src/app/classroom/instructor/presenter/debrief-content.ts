@@ -2,11 +2,11 @@ import { type DeskOverview, type ReportedFinding, rankDesks } from '#classroom';
 import { t } from '#i18n';
 import { type CompiledLevel, getCauseText, type LevelText } from '#levels';
 import { getLevelActivity } from '#session';
-import { formatNamedCause } from '../diagnosis-text.ts';
+import type { SeatRunSummary } from '../data/seat-runs.ts';
+import { haveSameCauses } from '../debrief/run-highlights.ts';
 import type { CommonFinding } from '../findings/common-findings.ts';
 import { type DiscussionQuestion, listDiscussionQuestions } from '../handout/teaching-notes.ts';
-import { haveSameCauses } from '../run-highlights.ts';
-import type { SeatRunSummary } from '../seat-runs.ts';
+import { formatNamedCause } from '../results/diagnosis-text.ts';
 import { paginate } from './paginate.ts';
 import { countById, sumCounts, type Tally } from './tallies.ts';
 

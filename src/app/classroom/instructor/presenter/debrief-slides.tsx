@@ -5,12 +5,12 @@ import { createEventFormatter } from '../../../play/debrief/event-formatter.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { getOptionLetter } from '../../trainee/vote/option-letter.ts';
-import { ClassTimeAxis } from '../class-time-axis.tsx';
-import { formatElapsedTime } from '../elapsed-time.ts';
+import { formatElapsedTime } from '../dashboard/elapsed-time.ts';
+import { ClassTimeAxis } from '../debrief/class-time-axis.tsx';
+import { OutageBar } from '../debrief/outage-bar.tsx';
+import { haveSameCauses } from '../debrief/run-highlights.ts';
 import { FindingMoment } from '../findings/finding-moment.tsx';
 import { explainFinding, nameFinding } from '../findings/finding-name.ts';
-import { OutageBar } from '../outage-bar.tsx';
-import { haveSameCauses } from '../run-highlights.ts';
 import { BarChart } from './bar-chart.tsx';
 import type {
   ChartContent,

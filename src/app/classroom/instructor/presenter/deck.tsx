@@ -6,7 +6,7 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { findModule } from '../../../platform/progress/course-order.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
 import { ChartSlide, DiscussionSlide, FindingSlide, TimelinesSlide } from './debrief-slides.tsx';
 import { getHint } from './hints.ts';
 import { holdPoll } from './hold-poll.ts';

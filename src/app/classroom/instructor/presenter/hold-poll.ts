@@ -1,6 +1,6 @@
 import { courseRoutes } from '#api';
 import type { Poll } from '#classroom';
-import type { InstructorApi } from '../instructor-api.ts';
+import type { InstructorApi } from '../data/instructor-api.ts';
 
 const RENEW_MS = 5000;
 

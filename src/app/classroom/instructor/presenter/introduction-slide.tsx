@@ -7,7 +7,7 @@ import { CodeText } from '../../../shell/code-text.tsx';
 import { localize } from '../../../shell/module-title.ts';
 import { ScreenFigure } from '../../../study/learn/screen-figure.tsx';
 import { getOptionLetter } from '../../trainee/vote/option-letter.ts';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 import { BarChart } from './bar-chart.tsx';
 import { FittedBox } from './fitted-box.tsx';
 import type { IntroductionContent } from './slides.ts';

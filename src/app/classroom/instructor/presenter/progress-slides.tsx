@@ -8,12 +8,12 @@ import {
   withCompletedAttempt,
 } from '#classroom';
 import { ActionButton } from '../../../shell/controls/button.tsx';
-import { ClassDesigns } from '../class-designs.ts';
-import { JoinDetailsHeader } from '../class-header.tsx';
+import { JoinDetailsHeader } from '../controls/class-header.tsx';
 import { formatAttendance } from '../course/attendance.ts';
-import { useObjectiveTitles } from '../objective-titles.ts';
-import { ProjectedCluster, ProjectedDeskField } from '../projected-cluster.tsx';
-import { ClassYears } from '../year-views.ts';
+import { useObjectiveTitles } from '../data/objective-titles.ts';
+import { ClassDesigns } from '../debrief/class-designs.ts';
+import { ClassYears } from '../debrief/year-views.ts';
+import { ProjectedCluster, ProjectedDeskField } from '../watch/projected-cluster.tsx';
 import { BarChart } from './bar-chart.tsx';
 import { FittedBox } from './fitted-box.tsx';
 import type { LabContent } from './slides.ts';

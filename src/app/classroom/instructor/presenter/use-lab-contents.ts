@@ -3,12 +3,12 @@ import { type CourseActivity, getLabActivity, getLevelStorageKey } from '#classr
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import type { ApiError } from '../../../platform/api/api-request.ts';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
+import { fetchClassLevel, listDebriefedDesks } from '../data/seat-runs.ts';
+import { useClassSnapshot } from '../data/use-class.ts';
+import { useSeatRuns } from '../debrief/use-seat-runs.ts';
 import { listCommonFindings } from '../findings/common-findings.ts';
 import { useClassFindings } from '../findings/use-class-findings.ts';
-import { useInstructorApi } from '../instructor-api.ts';
-import { fetchClassLevel, listDebriefedDesks } from '../seat-runs.ts';
-import { useClassSnapshot } from '../use-class.ts';
-import { useSeatRuns } from '../use-seat-runs.ts';
 import { listDebriefContents } from './debrief-content.ts';
 import { listLabContents, type SlideContent } from './slides.ts';
 

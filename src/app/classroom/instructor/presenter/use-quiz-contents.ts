@@ -1,7 +1,7 @@
 import { examRoutes } from '#api';
 import type { Gradebook } from '#classroom';
 import type { ApiError } from '../../../platform/api/api-request.ts';
-import { useInstructorQuery } from '../instructor-api.ts';
+import { useInstructorQuery } from '../data/instructor-api.ts';
 import { listQuizContents } from './quiz-review.ts';
 import type { SlideContent } from './slides.ts';
 

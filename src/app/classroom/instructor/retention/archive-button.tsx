@@ -8,7 +8,7 @@ import { ActionButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { download } from '../../../shell/download.ts';
 import { RowButton } from '../../trainee/activity-item.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
 import { createArchive } from './create-archive.ts';
 
 /** Downloads the archive of a class, course or exam session, and shows the progress. */

@@ -11,8 +11,8 @@ import { createInMemoryStore } from '../../../platform/store/key-value-store.ts'
 import { withNames } from '../../trainee/activity-text.ts';
 import { createGradebookWorkbook } from '../course/gradebook-export.ts';
 import { formatPlanFile } from '../course/plan-file.ts';
-import type { InstructorApi } from '../instructor-api.ts';
-import { replaySeatAttempt } from '../seat-runs.ts';
+import type { InstructorApi } from '../data/instructor-api.ts';
+import { replaySeatAttempt } from '../data/seat-runs.ts';
 import { ARCHIVE_FILES, type ReportProgress, toFileName } from './archive-files.ts';
 
 /** A JSON file in the archive. */

@@ -5,7 +5,7 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { ConfirmDialog } from '../../../shell/controls/dialog.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { formatDateTime } from '../../trainee/activity-text.ts';
-import { useChanges, useInstructorQuery } from '../instructor-api.ts';
+import { useChanges, useInstructorQuery } from '../data/instructor-api.ts';
 import './retention.css';
 
 const POLL_MS = 60_000;

@@ -9,7 +9,7 @@ import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { DialogActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { FileButton } from '../../../shell/controls/file-button.tsx';
 import { getDashboardRoute } from '../dashboard-route.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
 import { readArchive } from './read-archive.ts';
 import { formatExpiry } from './retention-controls.tsx';
 

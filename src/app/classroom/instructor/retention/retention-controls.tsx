@@ -8,9 +8,9 @@ import { useDeletesExpired } from '../../../platform/api/use-deletes-expired.ts'
 import { InputField } from '../../../shell/controls/field.tsx';
 import type { MenuAction } from '../../../shell/controls/menu.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
-import { ApiFormDialog } from '../form-controls.tsx';
-import type { SendChange } from '../instructor-api.ts';
-import { MoreMenu } from '../more-menu.tsx';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
+import { MoreMenu } from '../controls/more-menu.tsx';
+import type { SendChange } from '../data/instructor-api.ts';
 import { ArchiveButton, ArchiveDialog } from './archive-button.tsx';
 
 const MIN_SUGGESTED_DAYS = 30;

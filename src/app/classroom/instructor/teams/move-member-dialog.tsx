@@ -7,8 +7,8 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
-import { ApiFormDialog } from '../form-controls.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import { ApiFormDialog } from '../controls/form-controls.tsx';
+import { useInstructorApi } from '../data/instructor-api.ts';
 import { listMoveEffects } from './move-text.ts';
 import { useLineup } from './use-lineup.ts';
 

@@ -2,7 +2,7 @@ import { labRoutes } from '#api';
 import type { ClassRecord, TeamLineup } from '#classroom';
 import { ok } from '#kernel';
 import { useApiQuery } from '../../../platform/api/use-api-query.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi } from '../data/instructor-api.ts';
 
 const POLL_MS = 3000;
 const NO_TEAMS: TeamLineup = { teams: [], unplaced: [] };
