@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import type { Gradebook } from '#classroom';
+import { type Gradebook, isUnfinished } from '#classroom';
+import { formatJoinLink } from '../../src/app/classroom/trainee/join-link.ts';
 import type { CourseFixture } from '../released/fixture-types.ts';
 import { readJsonFixture } from '../released/fixtures.ts';
 import { UpgradedServer } from '../released/upgraded-server.ts';
@@ -23,12 +24,16 @@ it('a class run that spans an upgrade says so once, and can be restarted without
   onTestFinished(() => server.stop());
   const readGradebook = () =>
     server.instructor.request<Gradebook>('GET', `trainer/classes/${course.id}/gradebook`);
-  const { id, pin } = (await readGradebook()).activities[LAB] ?? expect.fail();
+  const { activities, rows } = await readGradebook();
+  const { id, pin } = activities[LAB] ?? expect.fail();
+  const trainee = rows.find(({ cells }) => isUnfinished(cells[LAB])) ?? expect.fail();
   await server.instructor.request('POST', `trainer/courses/${course.id}/activities/${id}`, {
     settings: { attempts: 1 },
   });
   const page = await newPage(await workerBrowser());
   await turnOffRackRoom(page);
+  await page.goto(formatJoinLink(server.url, course.pin, trainee));
+  await page.waitForURL((url) => !url.hash.includes('code='));
   await page.goto(`${server.url}/#/class/${pin}?seat=${lab.token}`);
   const notice = page.getByText('The game was upgraded during this run.');
   const offer = page.getByText('restarting it does not use an attempt');
