@@ -188,10 +188,12 @@ Berg, Anna\t3/2/26, 9:01 AM\ta@example.com\tAttendee\nTom Miller (Guest)\t3/2/26
   'Turkish in Windows-1254': {
     content: encode('Adı;Soyadı\nAyşe;Yıldız\nİlker;Çağlar', 'windows-1254'),
     names: ['Ayşe Yıldız', 'İlker Çağlar'],
+    encoding: 'windows-1254',
   },
   'Russian in Windows-1251': {
     content: encode('Фамилия;Имя\nПетров;Иван', 'windows-1251'),
     names: ['Иван Петров'],
+    encoding: 'windows-1251',
   },
   'Japanese in Shift-JIS': {
     content: encode('氏名\n山田 太郎', 'shift_jis'),

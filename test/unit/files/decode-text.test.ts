@@ -66,6 +66,8 @@ describe('reads the same content for every supported encoding and line ending', 
 describe.each(Object.entries(encodings))('a short file in %s', (_name, encode) => {
   it.each([
     'Première',
+    'Nom;Prenom;Classe\r\nMartin;Paul;Première\r\nLefèvre;Marc;Première\r\n',
+    'Ana Muñoz\r\nLuis Perez\r\n',
     'title: Première journée\n',
     'title: Schulung München\n',
     'title: Día 1, introducción\nactivities:\n  - lab: 01-first-cluster\n',

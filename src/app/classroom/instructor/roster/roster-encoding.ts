@@ -35,3 +35,7 @@ export function decodeRoster(bytes: Uint8Array, encoding: Exclude<Encoding, 'det
   const text = decodeText(bytes, encoding);
   return text.ok ? text.value : '';
 }
+
+/** Whether a file has accented letters whose meaning depends on a code page, which it does not name. */
+export const isCodePageAssumed = (bytes: Uint8Array, text: string): boolean =>
+  /\P{ASCII}/u.test(text) && text === decodeRoster(bytes, 'windows-1252');

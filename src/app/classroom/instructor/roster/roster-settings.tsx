@@ -7,7 +7,7 @@ import type { RosterChoices, RosterSettings } from './interpret-roster.ts';
 import { cleanCell } from './name-text.ts';
 import { getTableWidth, MAX_HEADER_ROW } from './propose-layout.ts';
 import { type DetailColumns, NO_COLUMN } from './roster-details.ts';
-import { encodings } from './roster-encoding.ts';
+import { encodings, isCodePageAssumed } from './roster-encoding.ts';
 import type { RosterRow } from './roster-rows.ts';
 import type { RosterSource } from './roster-source.ts';
 import { separators } from './split-rows.ts';
@@ -46,6 +46,9 @@ export function SettingsFields(props: {
   const hasCommas = rows.slice(headerRow).some(({ cells }) => columns.some((at) => cells[at]?.includes(',')));
   return (
     <>
+      {source.kind === 'bytes' &&
+        settings.encoding === 'detected' &&
+        isCodePageAssumed(source.bytes, source.text) && <p className="app-notice">{t('assumedEncoding')}</p>}
       <div className="roster-settings">
         {source.kind === 'workbook' && (
           <SelectField
