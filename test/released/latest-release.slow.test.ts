@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { latestVersion } from './fixtures.ts';
 import { checkSaves, checkYears } from './save-checks.ts';
-import { finishSolution, listSampledLevelIds, openSaveOrThrow, readSaveFixture } from './saved-runs.ts';
+import { completeSave, listSampledLevelIds, openSaveOrThrow, readSaveFixture } from './saved-runs.ts';
 import { checkScormData } from './scorm-checks.ts';
 import { checkServerUpgrade } from './server-checks.ts';
 import { checkUserData } from './user-data-checks.ts';
@@ -10,8 +10,8 @@ for (const check of [checkSaves, checkYears, checkUserData]) check([latestVersio
 
 // Earlier saves pass through the current rules when they migrate to the next ones.
 it.each(listSampledLevelIds(latestVersion))('%s from the latest release can be completed', async (id) => {
-  const session = await openSaveOrThrow(readSaveFixture(latestVersion, `${id}.middle`));
-  finishSolution(session, latestVersion, id);
+  const open = () => openSaveOrThrow(readSaveFixture(latestVersion, `${id}.middle`));
+  const session = await completeSave(open, latestVersion, id);
   expect(session.report()).toMatchObject({ outcome: 'won' });
 });
 

@@ -15,7 +15,7 @@ import { play, type Solution, solutionOf } from '../support/class/solution.ts';
 import { playAsTeam, TeamClient } from '../support/class/team-client.ts';
 import type { RunningLab, RunningTeamLab, ServerFixture } from './fixture-types.ts';
 import { readJsonFixture } from './fixtures.ts';
-import { finishSolution } from './saved-runs.ts';
+import { completeSave } from './saved-runs.ts';
 
 function unwrap(opened: Result<Session, unknown>): Session {
   if (!opened.ok) throw new Error(JSON.stringify(opened.error));
@@ -36,8 +36,7 @@ export async function resumeSaves(release: string, ids: readonly string[]) {
     // Save and reopen the run to check that the migrated save loses no data.
     const reopen = async (name: string) =>
       open((await open(readJsonFixture(`${release}/${id}.${name}.json`))).save());
-    const running = await reopen('middle');
-    finishSolution(running, release, id);
+    const running = await completeSave(() => reopen('middle'), release, id);
     results.push({
       id,
       report: (await reopen('end')).report(),

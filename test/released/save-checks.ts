@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { YEAR_MS } from '#domain';
-import { followHelp, playYear, type SaveFile, scriptedOperator } from '#session';
+import { playYear, type SaveFile, scriptedOperator } from '#session';
 import { loadArchivedEngine } from '../../src/released/load-archive.ts';
 import { expectSaveToOpen } from './expect-save.ts';
 import { listVersionsWith, readJsonFixture } from './fixtures.ts';
 import {
-  finishSolution,
+  completeSave,
   isRecordedVersion,
   listSampledLevelIds,
   listSavedLevelIds,
@@ -30,17 +30,13 @@ export function checkSaves(versions: readonly string[]): void {
     });
 
     it.each(listSampledLevelIds(release))('%s can be completed after a rule change', async (id) => {
-      const session = await openSaveOrThrow(readSaveFixture(release, `${id}.middle`), nextRules);
+      const open = () => openSaveOrThrow(readSaveFixture(release, `${id}.middle`), nextRules);
+      const session = await completeSave(open, release, id);
       expect(session.base).toMatchObject({
         rules: Number(release),
         world: { simVersion: nextRules.version },
       });
-      finishSolution(session, release, id);
-      if (session.report().outcome === 'won') return;
-      // A later release can reject a step of the solution.
-      const helped = await openSaveOrThrow(readSaveFixture(release, `${id}.middle`), nextRules);
-      const { session: finished, restarts } = followHelp(helped);
-      expect([finished.report().outcome, restarts]).toEqual(['won', 0]);
+      expect(session.report()).toMatchObject({ outcome: 'won' });
     });
   });
 

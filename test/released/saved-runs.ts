@@ -2,7 +2,7 @@ import { loadBuiltInLevelOrTask } from '#courseware';
 import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
-import { FIRST_RECORDED_RULES_VERSION, runScript, type Session } from '#session';
+import { FIRST_RECORDED_RULES_VERSION, followHelp, runScript, type Session } from '#session';
 import { sample } from '../support/sample.ts';
 import { hasFixture, matchFixtureNames, readFixture, readJsonFixture, releasedVersions } from './fixtures.ts';
 
@@ -44,11 +44,26 @@ export const listSampledLevelIds = (release: string): readonly string[] =>
  * Plays the rest of the release's reference solution. If no commands remain, there is no `.rest.json` file
  * and the function only advances time.
  */
-export function finishSolution(session: Session, release: string, id: string): void {
+function finishSolution(session: Session, release: string, id: string): void {
   const file = `${release}/${id}.rest.json`;
   const steps = hasFixture(file) ? scriptSchema.parse(readJsonFixture(file)).steps : [];
   const errors = new LevelErrorCollector(() => ({ file, line: 1, column: 1 }));
   const script = compileSteps(steps, [], errors);
   if (errors.list.length > 0) throw new Error(JSON.stringify(errors.list));
   runScript(session, script, session.level.setup.deadlineMs + 1);
+}
+
+/** Completes a half-played save with its remaining steps or, if later rules reject one of them, with Help. */
+export async function completeSave(
+  open: () => Promise<Session>,
+  release: string,
+  id: string,
+): Promise<Session> {
+  const session = await open();
+  finishSolution(session, release, id);
+  if (session.report().outcome === 'won') return session;
+  const helped = await open();
+  // If Help had to restart the level, this session stays unfinished.
+  followHelp(helped);
+  return helped;
 }
