@@ -35,7 +35,7 @@ it('a class run that spans an upgrade says so once, and can be restarted without
   await page.goto(formatJoinLink(server.url, course.pin, trainee));
   await page.waitForURL((url) => !url.hash.includes('code='));
   await page.goto(`${server.url}/#/class/${pin}?seat=${lab.token}`);
-  const notice = page.getByText('The game was upgraded during this run.');
+  const notice = page.getByText('The game has been upgraded since this run began.');
   const offer = page.getByText('restarting it does not use an attempt');
   await notice.waitFor();
   await offer.waitFor();
@@ -48,6 +48,7 @@ it('a class run that spans an upgrade says so once, and can be restarted without
 
   await menuButton(page, 'game').click();
   await page.getByRole('menuitem', { name: 'Restart level' }).click();
+  await page.getByRole('dialog').getByText('does not use an attempt').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
   await closeBriefing(page);
   await expect

@@ -4,7 +4,7 @@ import { type GradingOutlook, seatRoutes } from '#api';
 import { getLabActivity, type OwnResult } from '#classroom';
 import { ok } from '#kernel';
 import { getLevelActivity } from '#session';
-import { getRestartKind, spansUpgrade } from '../../game/lab-rules.ts';
+import { getRestartKind, isGradedLab, spansUpgrade } from '../../game/lab-rules.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { useHasSeenAnswer } from '../../game/use-seen-answer.ts';
 import { apiRequest } from '../../platform/api/api-request.ts';
@@ -35,14 +35,15 @@ export function useIsGradedAgain(activeSeat: ActiveSeat): boolean {
   return activeSeat.game.isReview && outlook !== undefined && outlook.notice === undefined;
 }
 
-/** Returns the warning that precedes a restart, or undefined if a restart costs nothing. */
+/** Returns what a restart does to the grade, or undefined if there is none. */
 export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
   const { t } = useTranslation('grading');
   const { notice, attemptsLeft, reportMsLeft, rule } = useGradingOutlook(activeSeat) ?? {};
   const isRunning = useSessionValue(activeSeat.game.session, ({ goal }) => goal.outcome === 'running');
   const { settings } = activeSeat.seat;
   const kind = getRestartKind(settings, activeSeat.game.session);
-  if (kind === 'free') return undefined;
+  if (kind === 'free')
+    return isGradedLab(settings) && notice === undefined ? t('restart.afterUpgrade') : undefined;
   const left = attemptsLeft === undefined ? undefined : attemptsLeft - Number(isRunning);
   const describeNext = () => {
     if (notice !== undefined || reportMsLeft !== undefined || left === 0) return t('restart.notGraded');

@@ -4,7 +4,6 @@ import type { Session } from '#session';
 import { spansUpgrade } from '../../game/lab-rules.ts';
 import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
-import { formatSimulatedClock } from './clock-text.ts';
 
 /** Says that the rules have changed, when a run is first opened after an upgrade. */
 export function NewerRulesNotice({ session }: { readonly session: Session }) {
@@ -15,14 +14,14 @@ export function NewerRulesNotice({ session }: { readonly session: Session }) {
     const isUnplayed = session.log().length === 0 && session.frame().world.now === base?.world.now;
     return spansUpgrade(session) && isUnplayed && readSessionValue(key) === null;
   });
-  if (!isShown || base === null) return null;
+  if (!isShown) return null;
   const dismiss = () => {
     writeSessionValue(key, true);
     setShown(false);
   };
   return (
     <p className="app-notice" role="status">
-      {t('play.newerRules', { time: formatSimulatedClock(base.world, base.world.now) })}{' '}
+      {t('play.newerRules')}{' '}
       <ActionButton size="small" onPress={dismiss}>
         {t('play.understood')}
       </ActionButton>

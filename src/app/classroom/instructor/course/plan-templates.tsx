@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type CourseCatalog,
@@ -10,6 +10,7 @@ import { selectTranslation } from '#i18n';
 import type { LevelError } from '#levels';
 import { loadAnyLevel } from '../../../game/custom-levels/load-any-level.ts';
 import { useServices } from '../../../platform/services.ts';
+import { announce } from '../../../shell/announcements.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { SectionCard } from '../../../shell/controls/card.tsx';
 import { InputField, SelectField } from '../../../shell/controls/field.tsx';
@@ -94,10 +95,13 @@ function PlanFileField({
   } = useTranslation('courses');
   const { storage } = useServices();
   const [errors, setErrors] = useState<readonly LevelError[]>([]);
+  const field = useRef<HTMLInputElement>(null);
   const [doubtful, setDoubtful] = useState<ImportedPlan | null>(null);
   const accept = ({ plan }: ImportedPlan) => {
     setDoubtful(null);
     onPlan(plan);
+    field.current?.focus();
+    announce(t('plan.imported'));
   };
   const read = async (input: HTMLInputElement) => {
     const [file] = input.files ?? [];
@@ -114,6 +118,7 @@ function PlanFileField({
   return (
     <>
       <InputField
+        ref={field}
         label={t('plan.import')}
         type="file"
         accept=".yaml,.yml,.txt"
