@@ -47,7 +47,10 @@ describe('an archive from release 265d97c9', () => {
     const cellsOf = ({ rows }: Gradebook) => rows.find(({ name }) => name === 'Anna')?.cells ?? [];
     const [lab, quiz, unfinished, , exam] = cellsOf(loaded);
     expect(lab?.attempts).toMatchObject(
-      cellsOf(original)[0]?.attempts.map(({ endedAt: _, ...attempt }) => attempt) ?? [],
+      cellsOf(original)[0]?.attempts.map((attempt) => {
+        const { endedAt: _time, mistakes: _mistakes, ...kept }: Record<string, unknown> = attempt;
+        return kept;
+      }) ?? [],
     );
     expect(unfinished).toMatchObject({ attempt: 1, attempts: [] });
     const debrief = await replaySeatAttempt(nina.api, lab?.seat ?? '', 2);

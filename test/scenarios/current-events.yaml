@@ -96,11 +96,11 @@ cases:
       - within: { time: 2s, expect: { event: 1230, on: A, about: Name (FS1) } }
       - within: { time: 2m, expect: { group: FS1, state: Online } }
 
-  - id: V-62-the-former-id-of-an-event-still-matches
+  - id: V-62-a-lost-link-is-logged-by-the-adapter-driver
     cites: [V-62]
     given: *twoNodes
     steps:
       - fault: { kind: cable, node: B, network: private }
       - wait: 1m
       - expect: { event: 27, source: e1iexpress, on: B, count: 1 }
-      - expect: { event: 4202, on: B, count: 1 }
+      - expect: { event: 4202, on: B, count: 0 }

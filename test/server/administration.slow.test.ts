@@ -216,8 +216,13 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
   await migrate(openSqlite(join(source, 'classes.db')));
   const rows = (folder: string, table: string) =>
     openSqlite(join(folder, 'classes.db')).all(`select * from ${table}`);
-  for (const table of ['seats', 'pieces', 'orders', 'levels', 'facts', 'exam_acts', 'exam_results'])
+  for (const table of ['seats', 'pieces', 'orders', 'levels', 'exam_acts', 'exam_results'])
     expect(await rows(target, table)).toEqual(await rows(source, table));
+  // That release stored the password in clear text.
+  const hash = { name: 'passwordHash', value: expect.any(String) };
+  expect(await rows(target, 'facts')).toEqual(
+    (await rows(source, 'facts')).map((fact) => (fact['name'] === 'password' ? hash : fact)),
+  );
 });
 
 it("restores the custom content and every data table of the latest release's database from a new backup", async () => {

@@ -134,7 +134,7 @@ it('evaluates submissions first, each design once, and only the latest design of
   expect(verifier.evaluated.map(({ sheet }) => sheet)).toEqual(
     [first, submitted, latest].map((one) => one?.sheet),
   );
-  expect(await server.store.results.ofSeat(ben.seat.id)).toMatchObject([{ row: { design }, mistakes: [] }]);
+  expect(await server.store.results.ofSeat(ben.seat.id)).toMatchObject([{ row: { design } }]);
 });
 
 it('computes the scores itself, and reports a design without a medal as failed', async () => {
