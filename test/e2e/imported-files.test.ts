@@ -24,7 +24,7 @@ describe('an imported file', () => {
 
   it('is rejected with an explanation if it is invalid', async () => {
     await uploadBytes(page, Buffer.from([0x7b, 0xcf, 0xf0]));
-    await page.getByRole('alert').getByText('Save the file as UTF-8.').waitFor();
+    await page.getByRole('alert').getByText('is not in JSON format').waitFor();
     await uploadBytes(page, Buffer.from('['.repeat(1_000_000)));
     await page.getByRole('alert').getByText('nested more than 100 levels deep').waitFor();
     expect(pageProblems(page)).toEqual([]);

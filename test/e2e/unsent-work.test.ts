@@ -107,10 +107,10 @@ it.each([
   'a script in a %s lab survives closing the tab, is exported, and comes from the server on another computer',
   async (mode, activity, names) => {
     const [page = expect.fail()] = await startLab(activity, names);
-    const edit = async () => {
+    const edit = async (before = '') => {
       await new DesktopDriver(page).openScreen('NODE1');
       const input = page.getByLabel(/^Command line on NODE1/);
-      await input.fill('notepad C:\\drain.ps1');
+      await input.fill(`${before}notepad C:\\drain.ps1`);
       await input.press('Enter');
       return page.getByLabel(/^Notepad/);
     };
@@ -118,12 +118,16 @@ it.each([
       (response) =>
         response.ok() && response.request().postData()?.includes('"lines":["Get-ClusterNode"') === true,
     );
-    await (await edit()).fill('Get-ClusterNode');
+    // Without a command, whether a team's briefing returns would depend on how far its clock has run.
+    await (await edit(mode === 'team' ? '(Get-ClusterNode NODE2).NodeWeight = 0; ' : '')).fill(
+      'Get-ClusterNode',
+    );
     await page.keyboard.press('Control+s');
+    await page.getByText('Progress synced').waitFor();
     // A new tab has no session storage.
     await page.addInitScript('sessionStorage.clear()');
     await reopen(page);
-    // A team's clock is already running, but a class run without a command has not begun.
+    // A run without a command has not begun.
     if (mode === 'class') await closeBriefing(page);
     expect(await (await edit()).inputValue()).toBe('Get-ClusterNode');
 
