@@ -14,7 +14,13 @@ export {
   clusterLogLevelDescriptionKey,
   formatClusterLogMessage,
 } from './cluster-log-text.ts';
-export { commandNameKey, describeCommand } from './command-text.ts';
+export {
+  capitalize,
+  commandNameKey,
+  describeCommand,
+  describeDeed,
+  describeTaskPart,
+} from './command-text.ts';
 export {
   describeConstraint,
   describeRemainingProblems,

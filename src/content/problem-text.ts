@@ -37,6 +37,12 @@ function describeFault(
 export function describeProblem(problem: Problem, translate: Translate): string {
   if (problem.kind === 'fault') return describeFault(problem, translate);
   const subject = formatPortLabel(problem.subject, translate);
+  if (problem.kind === 'conflict') {
+    const [actual = '', wanted = ''] = [problem.actual, problem.wanted].map((one) =>
+      formatPortLabel(one, translate),
+    );
+    return translate(`hints:conflict.${problem.conflict}`, { subject, actual, wanted });
+  }
   if (problem.kind === 'damage') return translate(`hints:damage.${problem.damage}`, { subject });
   return problem.deviation === undefined
     ? translate(`hints:weakness.${problem.weakness}`, { subject })

@@ -11,6 +11,7 @@ declare const BUNDLED_MESSAGES: string | undefined;
 /** The namespaces that the command line and text exhibits use. */
 export const PROGRAM_NAMESPACES: readonly Namespace[] = [
   'cluster-log',
+  'coach',
   'commands',
   'consoles-prompt',
   'consoles-services',

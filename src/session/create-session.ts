@@ -301,10 +301,10 @@ class LiveSession implements Session {
     return this.hasher.hash(this.world, this.world.events);
   }
 
-  worldAt(at: SimTime): World {
+  worldAt(at: SimTime, logLength = this.entries.length): World {
     const until = ms(Math.max(this.base?.world.now ?? 0, Math.min(at, this.world.now)));
-    if (until === this.world.now) return this.frame().world;
-    const earlierEntries = this.entriesUpTo(until);
+    if (until === this.world.now && logLength >= this.entries.length) return this.frame().world;
+    const earlierEntries = this.entriesUpTo(until).slice(0, logLength);
     return replayFromCheckpoint(
       this.timeline.before(until, earlierEntries.length, this.world.events),
       earlierEntries,
@@ -336,9 +336,9 @@ class LiveSession implements Session {
     });
   }
 
-  fork(at: SimTime): Session {
-    const world = this.worldAt(at);
-    const log = this.entriesUpTo(world.now);
+  fork(at: SimTime, logLength?: number): Session {
+    const world = this.worldAt(at, logLength);
+    const log = this.entriesUpTo(world.now).slice(0, logLength);
     return new LiveSession(this.level, this.seed, {
       world,
       log,

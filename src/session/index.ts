@@ -113,10 +113,26 @@ export { listAvoidableOutages, listDecisiveOverdueIncidents } from './findings/l
 export { listYearFindings } from './findings/year-findings.ts';
 export { listFindingsAsItStands } from './findings-as-it-stands.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
+export { findFolderLine } from './guides/exchange-guides.ts';
+export type { CommandPlace } from './guides/guide.ts';
+export {
+  findPowerShellStep,
+  getUsualPlace,
+  listPromptLines,
+  type Task,
+  type TaskKey,
+  toTask,
+} from './guides/guides.ts';
+export {
+  findAdminNode,
+  findCommandDevice,
+  findConnection,
+  findOwnNode,
+  listActiveMembers,
+} from './guides/targets.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
 export {
   type Clues,
-  findStepSymptom,
   getClues,
   listOpenSymptoms,
   revealsRootCause,

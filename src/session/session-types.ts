@@ -64,12 +64,15 @@ export interface Session {
   /** Returns the number of undo operations. */
   takenBack(): number;
   hash(): string;
-  /** Reconstructs the world at `at` by replaying from a checkpoint. Times before `base` are clamped to it. */
-  worldAt(at: SimTime): World;
+  /**
+   * Reconstructs the world at `at` by replaying from a checkpoint. Times before `base` are clamped to it. Many
+   * commands can share an instant, and `logLength` leaves out those after the first so many entries.
+   */
+  worldAt(at: SimTime, logLength?: number): World;
   report(): ScoreReport;
   save(): SaveFile;
-  /** Creates an independent session with this session's history up to `at`. */
-  fork(at: SimTime): Session;
+  /** Creates an independent session with this session's history up to the same point. */
+  fork(at: SimTime, logLength?: number): Session;
 }
 
 /** The part of a save that a replay needs. `endSeq` is the saved `world.seq`, a measure of the replay's work. */

@@ -10,12 +10,12 @@ import {
   createSession,
   findMistakes,
   findNeedlessChanges,
+  findPowerShellStep,
   getNextStep,
   type HelpPlan,
   runScript,
   type Session,
 } from '#session';
-import { findPowerShellStep } from '../../src/app/play/coach/powershell-steps.ts';
 import { currentLabIds } from '../support/current-labs.ts';
 import { listTermIds } from '../support/glossary.ts';
 import { startVariant } from '../support/level-variants.ts';

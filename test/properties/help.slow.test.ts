@@ -1,5 +1,4 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { listMistakenStates } from '#authoring';
 import {
   canPlanHelp,
   createSession,
@@ -14,7 +13,7 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { isFullSweep, sample } from '../support/sample.ts';
 import { loadEnglish } from '../unit/inspector/support.ts';
 import { expectNoRepeatedStop, expectOpenAction, expectTrueClues } from './help-laws.ts';
-import { listRandomStates } from './mistaken-states.ts';
+import { listGeneratedStates } from './mistaken-states.ts';
 
 const SEED = 1;
 const SAMPLE_INTERVAL = 13;
@@ -46,7 +45,7 @@ describe.each(['lab', 'case'] as const)('Help in a %s (H3)', (activity) => {
   const all = levels
     .filter((level) => getLevelActivity(level).kind === activity)
     .flatMap((level) =>
-      [...listMistakenStates(level, SEED), ...listRandomStates(level, SEED)].map((state) => ({
+      listGeneratedStates(level, SEED).map((state) => ({
         ...state,
         id: level.id,
       })),

@@ -1,8 +1,7 @@
 import type { IncidentStatus, World } from '#domain';
 import { t } from '#i18n';
 import { type Problem, previewRepair } from '#session';
-import { describeDirections } from '../play/coach/directions.ts';
-import { describeTask } from '../play/coach/task-text.ts';
+import { describeDirections, describeTask } from '../play/coach/directions.ts';
 import { formatPartName } from '../play/rack-room/part-text.ts';
 
 export const toProblem = ({ source, faultKind, target, hit }: IncidentStatus): Problem => ({

@@ -17,7 +17,7 @@ import {
   portLinkState,
 } from '#domain/selectors';
 import { ms, serializeCanonical } from '#kernel';
-import { haveSameObject } from '../help/same-action.ts';
+import { haveSameObject } from '../guides/guides.ts';
 import { getReferenceRun } from '../scoring/reference-run.ts';
 import { getOutcome } from '../scoring/score-run.ts';
 import type { Session } from '../session-types.ts';

@@ -4,6 +4,7 @@ import type { Finding, FindingDetail } from './finding-types.ts';
 
 function getProblemId(problem: Problem): string {
   if (problem.kind === 'weakness') return `weakness.${problem.weakness}`;
+  if (problem.kind === 'conflict') return `conflict.${problem.conflict}`;
   return problem.kind === 'fault' ? `fault.${problem.faultKind}` : `damage.${problem.damage}`;
 }
 

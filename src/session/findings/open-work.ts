@@ -12,12 +12,12 @@ import { canPlanHelp } from '../help/availability.ts';
 import {
   findDueTime,
   isStepDone,
+  listConflicts,
   listRoutes,
   matchSteps,
   type RunStep,
   resolveStep,
 } from '../help/open-steps.ts';
-import { findUnusedQuorumDisk } from '../help/resource-steps.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import { findLogEntry } from '../recorded-run.ts';
 import {
@@ -161,7 +161,9 @@ export function listMissedSteps(session: Session): readonly Finding[] {
   const steps = canPlanHelp(session) ? matchSteps(session) : [];
   const late = findLateStep(world, steps);
   if (late !== undefined) return [late];
-  const [resource] = steps.flatMap(({ command }) => findUnusedQuorumDisk(world, command) ?? []);
+  const [resource] = listConflicts(world, steps).flatMap((one) =>
+    one.kind === 'conflict' && one.conflict === 'wrongQuorum' ? one.wanted : [],
+  );
   // The trainee may have reached a step's result in another way.
   const skipped = steps.find((step) => step.given === undefined && !isStepDone(world, step, steps));
   const step =

@@ -27,11 +27,7 @@ export function findLastActionTime(session: Session, end: number): number {
 }
 
 function getFirstStep({ steps }: HelpPlan, at: number | null): WayOut | null {
-  // Help moves a misplaced quorum as a preparation, but that corrects the mistake itself.
-  const step = steps.find(
-    ({ purpose, command }) =>
-      purpose.kind === 'solution' || purpose.kind === 'repair' || command.type === 'setQuorum',
-  );
+  const step = steps.find(({ purpose }) => purpose.kind !== 'close');
   if (step === undefined) return null;
   const { command, purpose } = step;
   return { kind: 'step', command, problem: purpose.kind === 'repair' ? purpose.problem : null, at };

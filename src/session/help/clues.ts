@@ -4,7 +4,6 @@ import {
   findOpenChange,
   listYearIncidents,
   needsDiagnosis,
-  type PortId,
   type ServiceId,
   type World,
 } from '#domain';
@@ -17,6 +16,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { type ExplainedRisk, explainRisks } from '../explain-risks.ts';
+import { haveSameObject } from '../guides/guides.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { ObjectiveView } from '../objective-tracker.ts';
 import { listOpenRisks } from '../open-risks.ts';
@@ -35,8 +35,6 @@ import { hidesCauses } from './availability.ts';
 import { findEarlyTest } from './early-test.ts';
 import type { NextStep } from './follow-plan.ts';
 import { matchSteps } from './open-steps.ts';
-import type { PlannedStep } from './plan-types.ts';
-import { haveSameObject } from './same-action.ts';
 
 /** Something that is still open, as the trainee can see it. */
 export type Symptom =
@@ -49,12 +47,6 @@ export type Symptom =
   | { readonly kind: 'problem'; readonly problem: Problem }
   | { readonly kind: 'risk'; readonly risk: ExplainedRisk }
   | { readonly kind: 'missing'; readonly part: MissingPart }
-  /** A cable occupies a port from which the solution's cable leads to `wanted`. */
-  | { readonly kind: 'misplaced'; readonly port: PortId; readonly wanted: PortId }
-  /** The trainee has created one of the solution's resources incorrectly. */
-  | { readonly kind: 'wrongGroup' | 'wrongType'; readonly resource: string }
-  /** The trainee has created the cluster with a quorum that cannot complete the lab. */
-  | { readonly kind: 'wrongQuorum' }
   /** A year's announced change, a colleague's proposal or the report of a cause is open. */
   | { readonly kind: 'change' | 'proposal' | 'report' }
   /** Users have reported a problem that is not an outage. */
@@ -102,24 +94,6 @@ export function listOpenSymptoms(world: World, { missing }: ObjectiveView): read
 const isTest = (session: Session, { id, need }: ObjectiveView): boolean =>
   'fault' in need && !matchSteps(session).some(({ objective }) => objective === id);
 
-/** Returns what is wrong, if a step corrects something. */
-export function findStepSymptom({
-  command,
-  purpose,
-}: Pick<PlannedStep, 'command' | 'purpose'>): Symptom | null {
-  if (purpose.kind === 'repair') return toSymptom(purpose.problem);
-  if (purpose.kind !== 'prepare') return null;
-  const { next } = purpose;
-  if (next.type === 'createCluster') return { kind: 'wrongQuorum' };
-  if (next.type === 'createResource') {
-    const kind = command.type === 'changeResourceGroup' ? 'wrongGroup' : 'wrongType';
-    return { kind, resource: next.resource };
-  }
-  return command.type === 'disconnectCable' && next.type === 'connectCable'
-    ? { kind: 'misplaced', port: command.port, wanted: next.to }
-    : null;
-}
-
 function getLabClues(session: Session, view: ObjectiveView | null, step: NextStep): Clues {
   const { world } = session.frame();
   const purpose = step.kind === 'act' ? step.purpose : step.kind === 'wait' ? step.next : undefined;
@@ -138,10 +112,10 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
   const open = view === null ? unrepaired : listOpenSymptoms(world, view);
   const outage = findOutage(world);
   const other = open.find((one) => outage.length === 0 || !repeatsOutage(one));
-  const own = step.kind === 'act' ? findStepSymptom(step) : null;
   // The last commands of a repair can follow after its problem is gone.
-  const isCurrent = own !== null && (own.kind !== 'problem' || isProblemPresent(world, own.problem));
-  const subject = (isCurrent && own) || other || [];
+  const isRepair =
+    step.kind === 'act' && purpose?.kind === 'repair' && isProblemPresent(world, purpose.problem);
+  const subject = isRepair ? toSymptom(purpose.problem) : (other ?? []);
   return { isAuthoredTrue, symptoms: outage.concat(subject), command };
 }
 

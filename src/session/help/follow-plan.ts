@@ -2,12 +2,12 @@
 import type { Command, World } from '#domain';
 import { countAllAffectedUsers, isColleagueWorking, isIncidentCommand } from '#domain/selectors';
 import { minutes } from '#kernel';
+import { hasSameValues, isSameAction } from '../guides/guides.ts';
 import type { Session } from '../session-types.ts';
 import { findDelayEnd, isOpen } from './gate.ts';
 import { listOccurrences } from './milestones.ts';
 import type { HelpPlan, PlannedStep, Purpose, Retreat } from './plan-types.ts';
 import { isAtRest } from './rest.ts';
-import { hasSameValues, isSameAction } from './same-action.ts';
 import { isSandbox } from './sandbox-repairs.ts';
 
 /** What to do next, and why. */

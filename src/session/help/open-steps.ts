@@ -1,13 +1,20 @@
 // Works out which steps of the reference solution a run still needs.
 import type { Command, World } from '#domain';
-import { findCableAtPort, findDelegation, listUnfixedCauses } from '#domain/selectors';
+import {
+  findAccountByName,
+  findDelegation,
+  findGroupByName,
+  findResourceByName,
+  listUnfixedCauses,
+} from '#domain/selectors';
+import type { StepContext } from '../guides/guide.ts';
+import { getGuide, hasSameValues, haveSameObject, isSameAction } from '../guides/guides.ts';
+import type { Problem } from '../repairs/problems.ts';
+import { findStoreTarget } from '../repairs/restore-service.ts';
 import { resolvePlaceholders } from '../script-placeholders.ts';
 import type { Session } from '../session-types.ts';
 import { findMetTime, findOccurrenceTime } from './milestones.ts';
-import { isUpdateCommand } from './rolling-update.ts';
-import { hasSameValues, haveSameObject, isSameAction } from './same-action.ts';
 import { type SolutionStep, traceSolution } from './solution-trace.ts';
-import { hasResult } from './step-completion.ts';
 
 /** A solution step in one run. */
 export interface RunStep extends SolutionStep {
@@ -57,32 +64,52 @@ export function matchSteps(session: Session): readonly RunStep[] {
   });
 }
 
-/** Whether the world shows a step's result. `steps` is the whole solution. */
-export function isStepDone(world: World, step: RunStep, steps: readonly RunStep[]): boolean {
-  const command = resolveStep(world, step);
-  if (step.isStrict && command.type === 'connectCable') {
-    const cable = findCableAtPort(world, command.from);
-    return cable !== undefined && cable === findCableAtPort(world, command.to);
-  }
-  const before = steps.slice(0, steps.indexOf(step) + 1).map((one) => resolveStep(world, one));
-  return step.expects !== undefined && hasResult(world, command, before) === step.expects;
+/** `steps` is the whole solution, in which a strict step has a copy. */
+export function getContext(world: World, step: RunStep, steps: readonly RunStep[]): StepContext {
+  const solution = steps.map((one) => resolveStep(world, one));
+  const index = steps.findIndex(({ command }) => command === step.command);
+  return { solution, before: solution.slice(0, index + 1), isStrict: step.isStrict === true };
 }
 
-/** Returns the names that the trainee has given to the groups, resources, accounts and stores of the solution. */
-export function listOwnNames(steps: readonly RunStep[]): ReadonlyMap<string, string> {
-  const fields = {
-    createGroup: 'group',
-    createResource: 'resource',
-    createUser: 'name',
-    createMailboxStore: 'store',
-  } as const;
-  return new Map(
-    steps.flatMap(({ command, given }) => {
-      const field: string | undefined = Reflect.get(fields, command.type);
-      return given && field ? [[Reflect.get(command, field), Reflect.get(given, field)] as const] : [];
-    }),
-  );
+/** Whether the world shows a step's result. */
+export const isStepDone = (world: World, step: RunStep, steps: readonly RunStep[]): boolean =>
+  step.expects !== undefined &&
+  step.expects ===
+    getGuide(step.command).isDone?.(world, resolveStep(world, step), getContext(world, step, steps));
+
+/** The fields that refer to an existing group, resource, account or store. */
+const REFERENCES = ['group', 'resource', 'dependsOn', 'account', 'store', 'toStore'];
+
+/** Returns a step's command with the names that the trainee has given to what the solution creates. */
+export function withOwnNames(world: World, step: RunStep, steps: readonly RunStep[]): Command {
+  const exists = (name: string) =>
+    [findStoreTarget, findGroupByName, findResourceByName, findAccountByName].some((find) =>
+      find(world, name),
+    );
+  const rename = (name: string): string => {
+    const own = steps.flatMap(({ command, given }) => {
+      const field = getGuide(command).names;
+      return field && given && command[field] === name ? given[field] : [];
+    });
+    return own.find((one) => exists(one) && !exists(name)) ?? name;
+  };
+  const fields = Object.entries(resolveStep(world, step)).map(([key, value]) => {
+    if (!REFERENCES.includes(key)) return [key, value];
+    return [key, Array.isArray(value) ? value.map(rename) : rename(String(value))];
+  });
+  return Object.fromEntries(fields);
 }
+
+/** Lists what the trainee has built in place of these steps. */
+export const listConflicts = (world: World, steps: readonly RunStep[], all = steps): readonly Problem[] =>
+  steps.flatMap((one): readonly Problem[] => {
+    const { findConflict } = getGuide(one.command);
+    const step = findConflict && withOwnNames(world, one, all);
+    const found = step && findConflict?.(world, step, getContext(world, one, all));
+    if (!found) return [];
+    const { repair: _, ...conflict } = found;
+    return [{ kind: 'conflict', ...conflict, step }];
+  });
 
 /** A lab has left behind the steps before the latest objective that its solution waits for. */
 function findStageStart(world: World, steps: readonly RunStep[]): number {
@@ -112,7 +139,7 @@ function listOpenSteps(world: World, due: readonly RunStep[], all: readonly RunS
     );
   };
   return due.filter((step, index) => {
-    if (isUpdateCommand(step.command) && step.command.type !== 'restartComputer') return true;
+    if (getGuide(step.command).perform?.(world, step.command, getContext(world, step, all))) return true;
     if (isSettled(step) && (step.given !== undefined || hasOwnFix(step))) return false;
     return step.expects === undefined ? step.given === undefined : !isReplaced(step, due.slice(index + 1));
   });
@@ -147,7 +174,7 @@ export function listRoutes(world: World, steps: readonly RunStep[]): readonly (r
   const isOpen = (step: RunStep) => !due.includes(step) || open.includes(step);
   const corrected = steps.flatMap((step): readonly RunStep[] => {
     if (step.given === undefined || !hasOtherValues(step)) return isOpen(step) ? [step] : [];
-    return [step.command.type === 'connectCable' ? { ...step, isStrict: true } : step];
+    return [{ ...step, isStrict: true }];
   });
   const routes = [
     dropWhile(stage.filter(isOpen), isDone),

@@ -11,8 +11,6 @@ export type Purpose =
       readonly objective?: string | undefined;
       readonly cause?: string | undefined;
     }
-  /** A cable is in the way of the solution's next command, or a device must be off for it. */
-  | { readonly kind: 'prepare'; readonly next: Command }
   | { readonly kind: 'repair'; readonly problem: Problem }
   | { readonly kind: 'close' };
 

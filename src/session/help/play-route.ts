@@ -1,5 +1,5 @@
 // Plays a run to its end on a trial: the solution's steps, with repairs wherever they stop working.
-import type { Command, CommandType, World } from '#domain';
+import type { Command, World } from '#domain';
 import {
   countUsersDown,
   isEnding,
@@ -14,32 +14,24 @@ import {
   listVisibleMissingParts,
 } from '#domain/selectors';
 import { minutes } from '#kernel';
+import { getGuide } from '../guides/guides.ts';
 import { needsOnlyTime } from '../pace/automatic-pace.ts';
 import { listDamage } from '../repairs/problems.ts';
-import { moveQuorumTo, selectQuorum } from '../repairs/quorum-repairs.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
-import { adaptCommand } from './adapt-command.ts';
 import { listMetObjectives } from './milestones.ts';
-import { findDueTime, holdsUp, isStepDone, listOwnNames, type RunStep, resolveStep } from './open-steps.ts';
+import {
+  findDueTime,
+  getContext,
+  holdsUp,
+  isStepDone,
+  listConflicts,
+  type RunStep,
+  withOwnNames,
+} from './open-steps.ts';
 import type { Obstacle, Purpose } from './plan-types.ts';
-import { correctResource, findUnusedQuorumDisk, stopsFailedResource } from './resource-steps.ts';
 import { isAtRest } from './rest.ts';
-import { finishRollingUpdate, isUpdateCommand } from './rolling-update.ts';
-import { hasMisplacedCable } from './step-completion.ts';
 import type { Trial } from './trial.ts';
 import { repairUntil, tryRepair } from './try-repairs.ts';
-
-/** Commands that must not start while a node is starting or stopping, or while a group is in transition. */
-const NEEDS_IDLE_CLUSTER: readonly CommandType[] = [
-  'offlineGroup',
-  'moveGroup',
-  'shutDownComputer',
-  'restartComputer',
-  'initialiseDisk',
-  'formatVolume',
-  'drainNode',
-  'validateCluster',
-];
 
 /** The waits before a run counts as stuck. Some caches and retries take this long, and show no progress. */
 const PAUSES_MS = [minutes(2), minutes(14)];
@@ -100,139 +92,84 @@ function reach(trial: Trial, isThere: (world: World) => boolean): boolean {
   return isThere(trial.world);
 }
 
+/** Gives a command that can fail until an earlier repair has taken effect, which takes at most `waitMs`. */
+function giveUntilDone(
+  trial: Trial,
+  give: (on: Trial) => void,
+  isDone: (world: World) => boolean,
+  waitMs: number,
+) {
+  const works = (copy: Trial) => {
+    give(copy);
+    copy.waitForRest('cluster', isDone);
+    return isDone(copy.world);
+  };
+  const worksLater = (copy: Trial) => {
+    copy.waitForRest('all', isDone, waitMs);
+    if (isDone(copy.world) || copy.attempt(works)) return true;
+    copy.waitUntil(isDone, waitMs - copy.waitedMs);
+    return isDone(copy.world) || works(copy);
+  };
+  if (!trial.attempt(works) && !trial.attempt(worksLater)) give(trial);
+}
+
+/** Removes what is in the way of a step: what the trainee has built in its place, damage or a running device. */
+function prepare(trial: Trial, step: RunStep, solution: readonly RunStep[]): void {
+  const damage = listDamage(trial.world, getGuide(step.command).needsRepairOf ?? []);
+  for (const problem of [...listConflicts(trial.world, [step], solution), ...damage])
+    tryRepair(trial, problem);
+  const findRunningDevice = () => {
+    const verdict = trial.query(withOwnNames(trial.world, step, solution));
+    return !verdict.ok && verdict.reason === 'device.stillOn' ? String(verdict.params['device']) : null;
+  };
+  // The device may be shutting down already, and another press would then turn it on again.
+  if (findRunningDevice() !== null) trial.waitForRest('cluster');
+  const device = findRunningDevice();
+  if (device !== null) trial.give({ type: 'pressPowerButton', device }, toPurpose(step));
+}
+
 const toPurpose = ({ objective, cause }: RunStep): Purpose => ({
   kind: 'solution',
   objective,
   cause: cause?.id,
 });
 
-/** Plays the steps of one route. `solution` is the whole solution, to which they belong. */
-class RoutePlayer {
-  private readonly trial: Trial;
-  private readonly solution: readonly RunStep[];
-  private readonly names: ReadonlyMap<string, string>;
-
-  constructor(trial: Trial, solution: readonly RunStep[]) {
-    this.trial = trial;
-    this.solution = solution;
-    this.names = listOwnNames(solution);
-  }
-
-  play(route: readonly RunStep[]): void {
-    const remaining = [...route];
-    const findNext = (world: World) =>
-      remaining.find(
-        (step, at) =>
-          !remaining.slice(0, at).some((earlier) => holdsUp(earlier, step)) &&
-          findDueTime(world, step) !== null,
-      );
-    while (remaining.length > 0) {
-      reach(this.trial, (world) => findNext(world) !== undefined || isWrappingUp(world));
-      const step = findNext(this.trial.world);
-      if (step === undefined || !this.trial.isRunning) return;
-      remaining.splice(remaining.indexOf(step), 1);
-      this.take(step);
-    }
-  }
-
-  private toCommand(world: World, step: RunStep): Command {
-    return adaptCommand(world, resolveStep(world, step), this.names);
-  }
-
-  private take(step: RunStep): void {
-    const { trial, solution } = this;
-    const purpose = toPurpose(step);
-    const updated = solution.flatMap(({ command }) => (command.type === 'installUpdate' ? command.node : []));
-    if (updated.length > 0 && isUpdateCommand(step.command)) {
-      trial.waitForRest('cluster');
-      trial.run(finishRollingUpdate(trial.world, updated), purpose);
-      return;
-    }
-    const isDone = (world: World) =>
-      isStepDone(world, step, solution) || stopsFailedResource(world, step.command);
-    const isReady = ({ world, session }: Trial) =>
-      isDone(world) || session.query(this.toCommand(world, step)).ok;
-    // A script's wait is mostly time to think. It matters only while something is in progress.
-    if (step.waitMs > 0 && !trial.waitBriefly('work', step.waitMs)) trial.waitBriefly('cluster', step.waitMs);
-    if (step.given !== undefined || NEEDS_IDLE_CLUSTER.includes(step.command.type))
-      trial.waitForRest('cluster', isDone);
-    // The damage that the step repairs can appear a moment after its fault.
-    if (step.fault !== undefined && isDone(trial.world))
-      trial.attempt((copy) => {
-        copy.waitForRest('all', (world) => !isDone(world));
-        return !isDone(copy.world);
-      });
-    if (isDone(trial.world)) return;
-    if (!isReady(trial)) this.correctResources(step);
-    this.prepare(step);
-    const isPrepared =
-      isReady(trial) ||
-      trial.attempt((copy) => {
-        copy.waitForRest('all', () => isReady(copy));
-        return isReady(copy) || repairUntil(copy, isReady);
-      });
-    if (isDone(trial.world)) return;
-    const command = this.toCommand(trial.world, step);
-    const verdict = trial.query(command);
-    if (!trial.isRunning) return;
-    if (!isPrepared && !verdict.ok) trial.noteObstacle({ kind: 'rejected', command, verdict });
-    else if (step.waitMs > 0 && command.type.startsWith('online')) this.bringOnline(step, command, isDone);
-    else trial.give(command, purpose);
-  }
-
-  /** The repair before this step may need the script's wait to take effect. */
-  private bringOnline(step: RunStep, command: Command, isDone: (world: World) => boolean): void {
-    const { trial } = this;
-    const purpose = toPurpose(step);
-    const works = (copy: Trial) => {
-      copy.give(command, purpose);
-      copy.waitForRest('cluster', isDone);
-      return isDone(copy.world);
-    };
-    const worksLater = (copy: Trial) => {
-      copy.waitForRest('all', isDone, step.waitMs);
-      if (isDone(copy.world) || copy.attempt(works)) return true;
-      copy.waitUntil(isDone, step.waitMs - copy.waitedMs);
-      return isDone(copy.world) || works(copy);
-    };
-    if (!trial.attempt(works) && !trial.attempt(worksLater)) trial.give(command, purpose);
-  }
-
-  /**
-   * Corrects the resources that this step and the earlier ones create, because a later step can depend on
-   * them.
-   */
-  private correctResources(step: RunStep): void {
-    const { trial, solution } = this;
-    for (const earlier of solution.slice(0, solution.indexOf(step) + 1)) {
-      const next = this.toCommand(trial.world, earlier);
-      for (const command of next.type === 'createResource' ? correctResource(trial.world, next) : []) {
-        trial.give(command, { kind: 'prepare', next });
-        trial.waitForRest('cluster');
-      }
-    }
-  }
-
-  /** Removes what is in the way of a step: a cable, a dynamic disk, the quorum disk's dependents or a running device. */
-  private prepare(step: RunStep): void {
-    const { trial } = this;
-    const next = resolveStep(trial.world, step);
-    const purpose = { kind: 'prepare', next } as const;
-    const commands = this.solution.map((one) => resolveStep(trial.world, one));
-    if (
-      next.type === 'connectCable' &&
-      (step.isStrict || hasMisplacedCable(trial.world, next.from, commands))
-    )
-      trial.give({ type: 'disconnectCable', port: next.from }, purpose);
-    if (next.type === 'formatVolume')
-      for (const problem of listDamage(trial.world, ['diskDynamic'])) tryRepair(trial, problem);
-    const verdict = trial.query(next);
-    if (!verdict.ok && verdict.reason === 'quorum.hasDependents' && next.type === 'setQuorum')
-      trial.run(selectQuorum(trial.world, next.resource), toPurpose(step));
-    if (verdict.ok || verdict.reason !== 'device.stillOn') return;
-    trial.waitForRest('cluster');
-    trial.give({ type: 'pressPowerButton', device: String(verdict.params['device']) }, purpose);
-  }
+/** Takes one step as its guide says. `solution` is the whole solution, to which it belongs. */
+function takeStep(trial: Trial, step: RunStep, solution: readonly RunStep[]): void {
+  const guide = getGuide(step.command);
+  const toCommand = (world: World) => {
+    const command = withOwnNames(world, step, solution);
+    return guide.adapt?.(world, command) ?? command;
+  };
+  const isDone = (world: World) => isStepDone(world, step, solution);
+  const isReady = ({ world, session }: Trial) => isDone(world) || session.query(toCommand(world)).ok;
+  // A script's wait is mostly time to think. It matters only while something is in progress.
+  if (step.waitMs > 0 && !trial.waitBriefly('work', step.waitMs)) trial.waitBriefly('cluster', step.waitMs);
+  if (step.given !== undefined || guide.needsIdleCluster) trial.waitForRest('cluster', isDone);
+  // The damage that the step repairs can appear a moment after its fault.
+  if (step.fault !== undefined && isDone(trial.world))
+    trial.attempt((copy) => {
+      copy.waitForRest('all', (world) => !isDone(world));
+      return !isDone(copy.world);
+    });
+  if (isDone(trial.world)) return;
+  const { world } = trial;
+  const procedure = guide.perform?.(world, toCommand(world), getContext(world, step, solution));
+  if (procedure) return void trial.run(procedure, toPurpose(step));
+  prepare(trial, step, solution);
+  const isPrepared =
+    isReady(trial) ||
+    trial.attempt((copy) => {
+      copy.waitForRest('all', () => isReady(copy));
+      return isReady(copy) || repairUntil(copy, isReady);
+    });
+  if (isDone(trial.world) || !trial.isRunning) return;
+  const command = toCommand(trial.world);
+  const verdict = trial.query(command);
+  const give = (on: Trial) => on.give(command, toPurpose(step));
+  if (!isPrepared && !verdict.ok) trial.noteObstacle({ kind: 'rejected', command, verdict });
+  else if (step.waitMs > 0 && guide.effect === 'retry') giveUntilDone(trial, give, isDone, step.waitMs);
+  else give(trial);
 }
 
 /** Counts what would cost the trainee the gold medal, or the level, if the run closed now. */
@@ -267,20 +204,21 @@ function listColleagueFixes({ world, session }: Trial): readonly Command[] {
   return fix?.script.map(({ command }) => command) ?? [];
 }
 
-/** Moves the quorum to the solution's disk, if the trainee has created the cluster with another. */
-function correctQuorum(trial: Trial, { command: next }: RunStep): void {
-  const disk = findUnusedQuorumDisk(trial.world, next);
-  if (disk === undefined) return;
-  trial.attempt((copy) => {
-    copy.waitForRest('cluster');
-    copy.run(moveQuorumTo(copy.world, disk), { kind: 'prepare', next });
-    return findUnusedQuorumDisk(copy.world, next) === undefined;
-  });
-}
-
 export function playRoute(trial: Trial, route: readonly RunStep[], solution: readonly RunStep[]): void {
   for (const command of listColleagueFixes(trial))
     if (trial.give(command, { kind: 'solution' }) === 'given') trial.waitForRest('cluster');
-  for (const step of solution) correctQuorum(trial, step);
-  new RoutePlayer(trial, solution).play(route);
+  const remaining = [...route];
+  const findNext = (world: World) =>
+    remaining.find(
+      (step, at) =>
+        !remaining.slice(0, at).some((earlier) => holdsUp(earlier, step)) &&
+        findDueTime(world, step) !== null,
+    );
+  while (remaining.length > 0) {
+    reach(trial, (world) => findNext(world) !== undefined || isWrappingUp(world));
+    const step = findNext(trial.world);
+    if (step === undefined || !trial.isRunning) return;
+    remaining.splice(remaining.indexOf(step), 1);
+    takeStep(trial, step, solution);
+  }
 }

@@ -1,13 +1,13 @@
 import type { Command, FaultId, IncidentCause, World } from '#domain';
 import { isIncidentCommand, isObjectiveUnlocked, listUnfixedCauses } from '#domain/selectors';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import { getGuide } from '../guides/guides.ts';
 import { canStartLevel, getInitialWorld } from '../initial-world.ts';
 import { memoizeByLevelAndSeed } from '../memoize.ts';
 import { worldToScriptTarget } from '../play-script.ts';
 import { findLatestFault, hasUnresolvedPlaceholders } from '../script-placeholders.ts';
 import { runScriptOnTarget } from '../script-runner.ts';
 import { findMetTime } from './milestones.ts';
-import { hasResult } from './step-completion.ts';
 
 /** A step of the reference solution, with what playing the solution shows about its purpose. */
 export interface SolutionStep extends CompiledScriptStep {
@@ -18,7 +18,7 @@ export interface SolutionStep extends CompiledScriptStep {
   /** The cause of a case that the step helps to fix. */
   readonly cause?: IncidentCause | undefined;
   /**
-   * What `hasResult` returns once the step is done. It is false for a press that turns a device off, and undefined
+   * What the guide's `isDone` returns once the step is done. It is false for a press that turns a device off, and undefined
    * if the world does not show the step's result.
    */
   readonly expects: boolean | undefined;
@@ -74,7 +74,8 @@ export const traceSolution = memoizeByLevelAndSeed((level: CompiledLevel, seed):
   const steps = level.reference.map((step, index): SolutionStep => {
     const moment = moments[index];
     if (moment === undefined) return { ...step, expects: true };
-    const before = hasResult(moment.world, moment.command, commands.slice(0, index + 1));
+    const context = { solution: commands, before: commands.slice(0, index + 1), isStrict: false };
+    const before = getGuide(step.command).isDone?.(moment.world, moment.command, context);
     const isPress = step.command.type === 'pressPowerButton';
     const fault = findLatestFault(moment.world);
     // A step's patience can also be a wait for a fault.

@@ -2,6 +2,7 @@ import type { Command, CommandResult, World } from '#domain';
 import { findTechnicianCallOption } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import type { WorkBudget } from '../counterfactual/work-budget.ts';
+import { getGuide, hasSameValues } from '../guides/guides.ts';
 import { getTimeLimit } from '../pace/automatic-pace.ts';
 import { getActor } from '../play-script.ts';
 import type { Procedure } from '../repairs/procedure.ts';
@@ -9,13 +10,9 @@ import type { Session } from '../session-types.ts';
 import { deriveGate } from './gate.ts';
 import type { Obstacle, PlannedStep, Purpose, Rest } from './plan-types.ts';
 import { hasTimedWork, isAtRest } from './rest.ts';
-import { hasSameValues } from './same-action.ts';
 
 /** How long a group may keep failing over, or a service keep retrying, before the wait for it ends. */
 const TRANSITION_TIMEOUT_MS = minutes(30);
-
-/** The commands whose work runs in the background, although the next step needs it. */
-const SLOW_COMMANDS = ['callTechnician', 'orderPart', 'installPart'];
 
 interface State {
   readonly session: Session;
@@ -125,7 +122,8 @@ export class Trial {
     for (let step = procedure.next(); step.done !== true; step = procedure.next(this.world)) {
       const result = this.give(step.value, purpose);
       if (result === 'unsafe') return false;
-      if (result === 'given') this.waitForRest(SLOW_COMMANDS.includes(step.value.type) ? 'work' : 'cluster');
+      if (result === 'given')
+        this.waitForRest(getGuide(step.value).effect === 'background' ? 'work' : 'cluster');
     }
     return true;
   }

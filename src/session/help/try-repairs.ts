@@ -21,6 +21,7 @@ import {
   toWeaknessProblem,
 } from '../repairs/problems.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
+import { listConflicts, matchSteps } from './open-steps.ts';
 import { isSandbox, withRepairButton } from './sandbox-repairs.ts';
 import type { Trial } from './trial.ts';
 
@@ -76,7 +77,13 @@ export function listProblems({ world, session, budget }: Trial): readonly Proble
   const moved = isSandbox(world) ? [] : listDamage(world, ['cableMoved']);
   // Users who are down should not wait for a technician if a button brings them back.
   const isUrgent = listNeglectedServices(world).length > 0;
-  return [...(isUrgent ? [...damage, ...faults] : [...faults, ...damage]), ...weaknesses, ...moved];
+  const conflicts = listConflicts(world, matchSteps(session));
+  return [
+    ...(isUrgent ? [...damage, ...faults] : [...faults, ...damage]),
+    ...conflicts,
+    ...weaknesses,
+    ...moved,
+  ];
 }
 
 /** Carries out a repair, and starts the groups that it has stopped. Nothing is kept unless the problem is gone. */

@@ -1,4 +1,5 @@
 import {
+  type Command,
   executeCommand,
   findAffectedObjectName,
   hasWeakness,
@@ -8,17 +9,25 @@ import {
 } from '#domain';
 import { listOpenMissingParts, rows } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
+import type { Conflict } from '../guides/guide.ts';
+import { getGuide } from '../guides/guides.ts';
 import { isFaultPresent, listActiveFaults } from './active-faults.ts';
 import { type DamageKind, damageKinds, damageSpecs } from './damage.ts';
 import { type FaultOccurrence, repairFault } from './fault-repairs.ts';
-import type { Procedure } from './procedure.ts';
+import { issue, type Procedure } from './procedure.ts';
 import { repairWeakness } from './weakness-repairs.ts';
 
 /** Something that is wrong with the system and has a repair. */
 export type Problem =
   | ({ readonly kind: 'fault' } & FaultOccurrence)
   | ({ readonly kind: 'weakness' } & Weakness)
-  | { readonly kind: 'damage'; readonly damage: DamageKind; readonly subject: string };
+  | { readonly kind: 'damage'; readonly damage: DamageKind; readonly subject: string }
+  | ({ readonly kind: 'conflict'; readonly step: Command } & Conflict);
+
+function findConflict(world: World, { step, actual }: Extract<Problem, { kind: 'conflict' }>) {
+  const found = getGuide(step).findConflict?.(world, step, { solution: [], before: [], isStrict: true });
+  return found && found.actual === actual ? found : undefined;
+}
 
 export const toWeaknessProblem = ({ weakness, subject, deviation }: Weakness): Problem => ({
   kind: 'weakness',
@@ -53,6 +62,7 @@ export function listFaultProblems(world: World): readonly Problem[] {
 }
 
 export function isProblemPresent(world: World, problem: Problem): boolean {
+  if (problem.kind === 'conflict') return findConflict(world, problem) !== undefined;
   if (problem.kind === 'damage') return damageSpecs[problem.damage].list(world).includes(problem.subject);
   if (problem.kind === 'fault') {
     const { faultKind, hit } = problem;
@@ -68,6 +78,7 @@ export function isProblemPresent(world: World, problem: Problem): boolean {
 /** Returns a problem's repair. `start` is the world at the start of the run. */
 export function getRepair(world: World, problem: Problem, start: World): Procedure {
   if (problem.kind === 'fault') return repairFault(world, problem);
+  if (problem.kind === 'conflict') return findConflict(world, problem)?.repair ?? issue(world);
   if (problem.kind === 'weakness') return repairWeakness(world, problem, start);
   const { repair }: (typeof damageSpecs)['lunFailed'] = damageSpecs[problem.damage];
   return repair(world, problem.subject, start);

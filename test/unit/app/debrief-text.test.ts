@@ -59,10 +59,10 @@ describe('command and event descriptions', () => {
 
   it('name the target of a command', () => {
     const plug = { type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/1' } as const;
-    expect(describeCommand(plug, translateEnglish)).toBe(
-      'Plug in a cable: NIC1 of NODE1 – port 1 of LAN-SW1',
+    expect(describeCommand(plug, translateEnglish)).toBe('Connect NIC1 of NODE1 to port 1 of LAN-SW1');
+    expect(describeCommand({ type: 'moveGroup', group: 'EVS1', to: '' }, translateEnglish)).toBe(
+      'Move EVS1 to another node',
     );
-    expect(describeCommand({ type: 'moveGroup', group: 'EVS1', to: '' }, translate)).toMatch(/: EVS1$/);
   });
 
   it('do not repeat the colon after a drive letter', () => {

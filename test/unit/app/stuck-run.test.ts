@@ -27,12 +27,12 @@ function describeLastCommand(session: Session): string {
 
 it('names the step that a stuck trainee omitted', () => {
   const [finding = expect.fail()] = listFindingsAsItStands(startNodeAs('trainee:ben'));
-  expect(describeMissingStep(finding)).toMatch(/^The missing step is “Plug in a cable: NIC1 of NODE2/);
+  expect(describeMissingStep(finding)).toMatch(/^The missing step is “Connect : NIC1 of NODE2/);
 });
 
 it.each([
-  ['trainee:ben', 'Press the power button: NODE2'],
-  ['instructor', 'Instructor: Press the power button: NODE2'],
+  ['trainee:ben', 'Press the power button of NODE2'],
+  ['instructor', 'Instructor: Press the power button of NODE2'],
 ] as const)('describes an action of %s on the timeline', (actor, text) => {
   expect(describeLastCommand(startNodeAs(actor))).toBe(text);
 });

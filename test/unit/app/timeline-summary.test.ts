@@ -83,7 +83,7 @@ describe('the notes on the timeline', () => {
     const finished = playNeedlessRestart();
     expect(notesOf(finished).map(({ text }) => text)).toEqual([
       'Cause: Clock skew (NODE2)',
-      'Interrupted users: Restart a computer: NODE1',
+      'Interrupted users: Restart NODE1',
       'Resolved: Clock skew (NODE2)',
       'Test of your repair: Windows stopped responding (NODE2)',
     ]);
@@ -96,7 +96,7 @@ describe('the notes on the timeline', () => {
     session.submit({ type: 'pressPowerButton', device: 'NODE1' });
     session.advanceTo(minutes(5));
     expect(notesOf(session).map(({ text }) => text)).toEqual([
-      'Interrupted users: Press the power button: NODE1',
+      'Interrupted users: Press the power button of NODE1',
     ]);
   });
 });

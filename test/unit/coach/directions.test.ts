@@ -4,14 +4,11 @@ import { initI18n, loadTranslations, setLanguage, t } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
 import { type ConsoleId, consoleIds } from '#levels';
 import { initialShellState, planCommandLine, untranslatedFormatter } from '#prompt';
-import { createSession, getLevelActivity } from '#session';
+import { createSession, findPowerShellStep, getLevelActivity, listPromptLines } from '#session';
 import { startMenuFolderByConsole } from '../../../src/app/play/coach/console-path-model.ts';
 import { findConsolePath } from '../../../src/app/play/coach/console-paths.ts';
-import { describeDirections } from '../../../src/app/play/coach/directions.ts';
+import { describeDirections, describeTask } from '../../../src/app/play/coach/directions.ts';
 import { describePlace, findPlace } from '../../../src/app/play/coach/find-place.ts';
-import { findPowerShellStep } from '../../../src/app/play/coach/powershell-steps.ts';
-import { listPromptLines } from '../../../src/app/play/coach/prompt-steps.ts';
-import { describeTask } from '../../../src/app/play/coach/task-text.ts';
 import { consoleRegistry } from '../../../src/consoles/consoles.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -179,7 +176,7 @@ async function expectDirections(world: World, commands: readonly Command[], tool
     await setLanguage(language);
     for (const command of commands) {
       const name = `${language} ${JSON.stringify(command)}`;
-      const task = describeTask(world, command, tools);
+      const task = describeTask(world, command);
       const directions = describeDirections(world, command, tools);
       const place = describePlace(world, command, tools);
       expect.soft(task.why, name).toBeDefined();
@@ -189,7 +186,9 @@ async function expectDirections(world: World, commands: readonly Command[], tool
         .not.toMatch(/\{\{|undefined|[a-z]:[a-z]+\.[a-z]|"(task|place|call)\./i);
       expect
         .soft(
-          listUnknownLabels(task.how ?? '', language).filter((label) => !isInOtherFile(label)),
+          listUnknownLabels(directions?.isHighlighted ? '' : (directions?.how ?? ''), language).filter(
+            (label) => !isInOtherFile(label),
+          ),
           name,
         )
         .toEqual([]);
@@ -263,10 +262,8 @@ describe('directions', () => {
   it('are missing for a command that Help does not propose, which gets only its name and place', () => {
     const command = { type: 'failResource', resource: 'Disk S:' } as const;
     expect(describeDirections(getWorld(EXCHANGE), command)).toBeNull();
-    expect(describeTask(getWorld(EXCHANGE), command)).toEqual({
-      goal: 'Initiate a resource failure: Disk S:',
-      how: 'Use “Cluster Administrator” on NODE1.',
-    });
+    expect(describeTask(getWorld(EXCHANGE), command)).toEqual({ goal: 'Initiate a failure of Disk S:' });
+    expect(describePlace(getWorld(EXCHANGE), command)).toBe('Use “Cluster Administrator” on NODE1.');
   });
 
   it('know the Start menu folder of every console', () => {

@@ -6,6 +6,7 @@ import {
   createHelpPlanner,
   createObjectiveTracker,
   createSession,
+  findAdminNode,
   findEarlyTest,
   findPointBefore,
   followHelp,
@@ -20,7 +21,6 @@ import {
   toHelpRequest,
 } from '#session';
 import { describeSymptom } from '../../../src/app/game/help/symptom-text.ts';
-import { findAdminNode } from '../../../src/app/play/coach/command-targets.ts';
 import { describeApproach, describeClue } from '../../../src/app/play/room/help/hint-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { findSeedWithVariant } from '../../support/cases.ts';
@@ -105,7 +105,7 @@ describe('a way other than the solution’s', () => {
     const session = start('23-the-smallest-disk');
     submitAll(session, [{ ...listSolution(session)[0], quorumDisk } as Command]);
     wait(session, minutes(5));
-    expect(readHints(session).clue).toMatch(/unsuitable quorum resource/);
+    expect(readHints(session).clue).toMatch(/The quorum is on .* instead of Disk Q:/);
     const advice = listAdvice(session);
     expect(advice).toContain('setQuorum');
     expect(advice).not.toContain('undo');

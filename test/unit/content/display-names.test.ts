@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeCommand, describeDomainEvent, describeReason } from '#content';
+import { describeCommand, describeDeed, describeDomainEvent, describeReason } from '#content';
 import type { Command, DomainEvent } from '#domain';
 import { faultKinds } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
@@ -18,8 +18,8 @@ describe.each([
   });
 
   const expectSubject = (command: Command, subject: string) => {
-    const name = translate(`commands:command.${command.type}`, {});
-    expect(describeCommand(command, translate)).toBe(`${name}: ${subject}`);
+    for (const describe of [describeCommand, describeDeed])
+      expect(describe(command, translate)).toContain(subject);
   };
 
   describe.each(faultKinds)('the %s fault', (fault) => {
@@ -32,8 +32,8 @@ describe.each([
 
     it('is shown by its label in commands', () => {
       for (const type of ['injectFault', 'healFault', 'callTechnician'] as const) {
-        expectSubject({ type, fault, target: { kind: 'node', node } }, `${label} → ${node}`);
-        expectSubject({ type, fault, target: { kind: 'ownerOfEvs' } }, label);
+        expectSubject({ type, fault, target: { kind: 'node', node } }, `(${label}: ${node})`);
+        expectSubject({ type, fault, target: { kind: 'ownerOfEvs' } }, `(${label})`);
       }
     });
 
@@ -59,10 +59,10 @@ describe.each([
 
   it('shows adapters by their port labels', () => {
     const adapters = ['nic2', 'nic1'];
-    expectSubject({ type: 'setConnectionEnabled', node, adapter: 'nic1', enabled: true }, 'NODE2, NIC1');
-    expectSubject({ type: 'dissolveTeam', node, adapter: 'nic1' }, 'NODE2, NIC1');
-    expectSubject({ type: 'setBindingOrder', node, adapters }, 'NODE2, NIC2, NIC1');
-    expectSubject({ type: 'teamAdapters', node, adapters, name: 'Team' }, 'NODE2, NIC2 + NIC1 → Team');
+    expectSubject({ type: 'setConnectionEnabled', node, adapter: 'nic1', enabled: true }, 'NIC1');
+    expectSubject({ type: 'dissolveTeam', node, adapter: 'nic1' }, 'NIC1');
+    expectSubject({ type: 'setBindingOrder', node, adapters }, 'NIC2, NIC1');
+    expectSubject({ type: 'teamAdapters', node, adapters, name: 'Team' }, 'NIC2, NIC1');
     expect(describeReason({ reason: 'team.none', params: { node, adapter: 'nic1' } }, translate)).toContain(
       'NIC1',
     );
@@ -71,20 +71,20 @@ describe.each([
   it('shows the full name of a Windows edition', () => {
     expectSubject(
       { type: 'installWindows', node, edition: 'enterprise', name: node, workgroup: '', password: '' },
-      `NODE2, ${messages.windowsEdition.enterprise}`,
+      messages.windowsEdition.enterprise,
     );
   });
 
   it('translates backup media, but not file paths', () => {
     const backup = { type: 'backUpNode', node, kind: 'systemState' } as const;
-    expectSubject({ ...backup, media: 'Tape' }, `NODE2 → ${messages.media.Tape}`);
-    expectSubject({ ...backup, media: 'C:\\state.bkf' }, 'NODE2 → C:\\state.bkf');
+    expectSubject({ ...backup, media: 'Tape' }, messages.media.Tape);
+    expectSubject({ ...backup, media: 'C:\\state.bkf' }, 'C:\\state.bkf');
   });
 
   it('translates built-in group names', () => {
     const membership = { node, account: 'clussvc', group: 'Administrators' } as const;
     const group = messages.ownName.Administrators;
-    expectSubject({ type: 'addToGroup', ...membership }, `clussvc → ${group}`);
-    expectSubject({ type: 'removeFromGroup', ...membership }, `clussvc, ${group}`);
+    expectSubject({ type: 'addToGroup', ...membership }, group);
+    expectSubject({ type: 'removeFromGroup', ...membership }, group);
   });
 });

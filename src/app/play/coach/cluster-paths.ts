@@ -2,7 +2,7 @@
 import type { CommandOf, World } from '#domain';
 import { findResourceByName } from '#domain/selectors';
 import { t } from '#i18n';
-import { findAdminNode } from './command-targets.ts';
+import { findAdminNode } from '#session';
 import type { ConsolePath, GuidedField } from './console-path-model.ts';
 
 /** Builds a path through Cluster Administrator on the first active cluster node. */

@@ -1,7 +1,7 @@
 import { describeStaticAddress } from '#content';
 import type { CommandOf, World } from '#domain';
 import { t, translate } from '#i18n';
-import { findConnection } from './command-targets.ts';
+import { findConnection } from '#session';
 import type { ConsolePath } from './console-path-model.ts';
 
 const address = (label: string, value: string, why: string) =>

@@ -11,6 +11,7 @@ import {
   volumeAccessPath,
 } from '#domain/selectors';
 import { t } from '#i18n';
+import { findAdminNode, listActiveMembers } from '#session';
 import {
   buildGroupPath,
   buildNetworkPath,
@@ -19,7 +20,6 @@ import {
   clusterPath,
   file,
 } from './cluster-paths.ts';
-import { findAdminNode, listActiveMembers } from './command-targets.ts';
 import { buildAddressPath, buildEnablePath } from './connection-paths.ts';
 import type { ConsolePath, GuidedField } from './console-path-model.ts';
 

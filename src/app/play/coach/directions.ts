@@ -1,14 +1,47 @@
-import type { Command, CommandOf, CommandType, World } from '#domain';
-import { findPart, getBayOfPart, getSparesCart } from '#domain/selectors';
-import { t } from '#i18n';
-import { formatPartName, formatRemovedPart, formatSpare } from '../rack-room/part-text.ts';
-import { formatPortName } from '../rack-room/port-text.ts';
-import { findCommandDevice } from './command-targets.ts';
+// Text-only instructions for a command, from its guide.
+import { describeCommand, describeTaskPart } from '#content';
+import type { Command, World } from '#domain';
+import { t, translate } from '#i18n';
+import {
+  type CommandPlace,
+  findCommandDevice,
+  findFolderLine,
+  findPowerShellStep,
+  listPromptLines,
+  toTask,
+} from '#session';
 import type { ConsolePath } from './console-path-model.ts';
 import { findConsolePath } from './console-paths.ts';
 import { summarizeDialog, summarizeLaunch, summarizeMenu } from './console-summary.ts';
-import { describePlace, findPlace, findRackSide, type Tools } from './find-place.ts';
-import { type Directions, findWrittenDirections } from './task-text.ts';
+import {
+  describePlace,
+  findConsoleNode,
+  findPlace,
+  findRackSide,
+  isConsole,
+  type Tools,
+} from './find-place.ts';
+import { findRoomControl } from './room-controls.ts';
+import { type LabeledValue, listTaskValues } from './task-values.ts';
+
+/** Where and how to issue one command. Text in backticks is a line to type. */
+export interface Directions {
+  readonly how: string;
+  readonly values: readonly LabeledValue[];
+  /** Set if the coach can point at the controls instead. */
+  readonly isHighlighted?: true;
+}
+
+/** Says what a command achieves and why. One that Help does not propose for the built-in levels has no reason. */
+export function describeTask(
+  world: World,
+  command: Command,
+): { readonly goal: string; readonly why?: string } {
+  const say = (part: 'goal' | 'why') => describeTaskPart(toTask(world, command), part, translate);
+  return say('goal') === ''
+    ? { goal: describeCommand(command, translate) }
+    : { goal: say('goal'), why: say('why') };
+}
 
 function describeConsolePath(path: ConsolePath): Directions {
   const { what, values = [] } = summarizeDialog(path);
@@ -20,73 +53,50 @@ function describeConsolePath(path: ConsolePath): Directions {
     values.length > 0 && what,
     hasDialog && t('coach:confirmAll'),
   ];
-  return {
-    how: sentences.filter(Boolean).join(' '),
-    values: values.map(({ label, value }) => ({ label, value })),
-  };
+  const how = sentences.filter(Boolean).join(' ');
+  return { how, values: values.map(({ label, value }) => ({ label, value })), isHighlighted: true };
 }
 
-function describeInstallation(world: World, { part, sizeGb, removed }: CommandOf<'installPart'>): string {
-  const slot = findPart(world, part);
-  if (slot === undefined) return '';
-  const pulled = getSparesCart(world).removed.find(({ label }) => label === removed);
-  const size = slot.kind === 'drive' ? (sizeGb ?? getBayOfPart(world, slot).sizeGb) : undefined;
-  const spare =
-    pulled === undefined ? formatSpare({ kind: slot.kind, sizeGb: size }) : formatRemovedPart(pulled);
-  const [port] = slot.ports;
-  if (slot.kind === 'cable' && port !== undefined)
-    return t('coach:replaceCable', { spare, port: formatPortName(world, port) });
-  return t(pulled === undefined ? 'coach:installSpare' : 'coach:installRemoved', {
-    spare,
-    part: formatPartName(part),
-  });
+/** Adds the sentences that lead to a place, where the task's own directions begin. */
+function withOpening(world: World, command: Command, place: CommandPlace, how: string): string {
+  const line = findFolderLine(world, command);
+  const sentences = [
+    place === 'deviceSettings' &&
+      t('coach:openSettings', { device: findCommandDevice(world, command)?.name ?? '' }),
+    isConsole(place) &&
+      summarizeLaunch({ node: findConsoleNode(world, command, place), console: place }).what,
+    place === 'cluster-administrator' && t('coach:connectIfAsked'),
+    line !== null && t('coach:prompt.folder', { line }),
+    how,
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
-type ActionText<T extends CommandType> = (command: CommandOf<T>, world: World) => string;
-
-const describePress: ActionText<'pressPowerButton' | 'shutDownComputer'> = (command, world) =>
-  t('coach:power.press', { device: findCommandDevice(world, command)?.name ?? '' });
-
-/** The actions that the coach highlights on the racks. */
-const rackActions: { readonly [T in CommandType]?: ActionText<T> } = {
-  connectCable: ({ from, to }, world) =>
-    t('coach:drag', { from: formatPortName(world, from), to: formatPortName(world, to) }),
-  disconnectCable: ({ port }, world) => t('coach:unplug', { port: formatPortName(world, port) }),
-  pressPowerButton: describePress,
-  shutDownComputer: describePress,
-  holdPowerButton: ({ device }) => t('coach:power.hold', { device }),
-  resetBreaker: ({ device }) => t('coach:breaker', { device }),
-  // One action removes a cable and installs its replacement.
-  removePart: ({ part }, world) =>
-    findPart(world, part)?.kind === 'cable'
-      ? describeInstallation(world, { type: 'installPart', part })
-      : t('coach:removeToCart', { part: formatPartName(part) }),
-  installPart: (command, world) => describeInstallation(world, command),
-};
-
-function describeRoomAction(world: World, command: Command): string | undefined {
-  if (command.type === 'orderPart') return t('coach:orderSpare', { spare: formatSpare(command) });
-  if (command.type === 'enableArrayDisk') {
-    const device = findCommandDevice(world, command)?.name ?? '';
-    return `${t('coach:openSettings', { device })} ${t('coach:enableLun', { disk: command.disk })}`;
-  }
-  const action = (rackActions[command.type] as ActionText<CommandType> | undefined)?.(command, world);
-  return action && `${t(`coach:side.${findRackSide(world, command)}`)} ${action}`;
+function describeLine(line: string, index: number): string {
+  const sentence = t(index === 0 ? 'coach:prompt.first' : 'coach:prompt.next', { line });
+  // Unlike the other programs, `adrestore` has no switch that skips its question.
+  return line.startsWith('adrestore') ? `${sentence} ${t('coach:prompt.confirm')}` : sentence;
 }
 
-/**
- * Returns complete text-only directions for a command. Returns null if the level offers no way to issue it, or
- * if Help does not propose it for any built-in level.
- */
+/** Returns null if the level offers no way to issue a command, or if Help does not propose it for any built-in level. */
 export function describeDirections(world: World, command: Command, tools?: Tools): Directions | null {
   const place = findPlace(world, command, tools);
   if (place === null) return null;
-  const written = findWrittenDirections(world, command, place);
-  if (written !== null) return written;
+  const step = findPowerShellStep(world, command);
+  if (place === 'powershell') return step && { how: t('coach:runLine', step), values: [] };
+  const lines = place === 'command-prompt' ? listPromptLines(world, command) : [];
+  if (lines.length > 0)
+    return { how: withOpening(world, command, place, lines.map(describeLine).join(' ')), values: [] };
   const path = findConsolePath(world, command);
   if (path !== null) return describeConsolePath(path);
-  const how = describeRoomAction(world, command);
-  return how ? { how, values: [] } : null;
+  const written = describeTaskPart(toTask(world, command), 'how', translate);
+  if (written !== '')
+    return { how: withOpening(world, command, place, written), values: listTaskValues(world, command) };
+  const action = findRoomControl(command)?.describe?.(command, world);
+  if (!action) return null;
+  const isOnRack = place === 'rack' || command.type === 'installPart';
+  const side = isOnRack ? `${t(`coach:side.${findRackSide(world, command)}`)} ` : '';
+  return { how: withOpening(world, command, place, side + action), values: [], isHighlighted: true };
 }
 
 /** Returns a command's directions or, if it has none, its place. */

@@ -2,17 +2,23 @@ import type { Command, World } from '#domain';
 import { findFaultSpec, findPart, findTechnicianCallOption, getGenerationRules } from '#domain/selectors';
 import { t } from '#i18n';
 import type { ConsoleId } from '#levels';
-import { getUsualPlace, type Place } from './command-places.ts';
-import { findAdminNode, findCommandDevice, findOwnNode, listActiveMembers } from './command-targets.ts';
+import {
+  type CommandPlace,
+  findAdminNode,
+  findCommandDevice,
+  findOwnNode,
+  findPowerShellStep,
+  getUsualPlace,
+  listActiveMembers,
+  listPromptLines,
+} from '#session';
 import { startMenuFolderByConsole } from './console-path-model.ts';
 import { getConsoleTitle } from './console-summary.ts';
-import { findPowerShellStep } from './powershell-steps.ts';
-import { listPromptLines } from './prompt-steps.ts';
 
 /** The consoles that a level lists. If they are not given, every console counts as available. */
 export type Tools = readonly ConsoleId[] | undefined;
 
-export const isConsole = (place: Place): place is ConsoleId => place in startMenuFolderByConsole;
+export const isConsole = (place: CommandPlace): place is ConsoleId => place in startMenuFolderByConsole;
 
 /** A fault that has occurred adds the consoles that its repair needs to those of the level. */
 const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
@@ -23,7 +29,7 @@ const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
   );
 
 /** Returns where to issue a command, or null if the level offers no way to issue it. */
-export function findPlace(world: World, command: Command, tools?: Tools): Place | null {
+export function findPlace(world: World, command: Command, tools?: Tools): CommandPlace | null {
   if (findPowerShellStep(world, command) !== null) return 'powershell';
   if (command.type === 'callTechnician' && findTechnicianCallOption(world, command) === undefined)
     return null;
@@ -63,3 +69,9 @@ export function describePlace(world: World, command: Command, tools?: Tools): st
   const isCabling = command.type === 'connectCable' || command.type === 'disconnectCable';
   return t(`coach:place.${isCabling ? 'cabling' : findRackSide(world, command)}`, { device });
 }
+
+/** Whether a command needs a console or a menu that a level with gradual panels does not show. */
+export const needsHiddenPanel = (world: World, command: Command): boolean =>
+  document.querySelector('.play[data-gradual=true]') !== null &&
+  command.type !== 'closeIncident' &&
+  findPlace(world, command) !== 'rack';

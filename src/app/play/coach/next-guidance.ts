@@ -1,16 +1,15 @@
+import { describeProblem } from '#content';
 import type { Command } from '#domain';
-import { findNodeByName } from '#domain/selectors';
-import { t } from '#i18n';
-import { canPlanHelp, findStepSymptom, type NextStep, type Retreat } from '#session';
+import { t, translate } from '#i18n';
+import { canPlanHelp, type NextStep, type Retreat } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getAdvisor } from '../../game/help/advisor.ts';
-import { describeSymptom } from '../../game/help/symptom-text.ts';
 import { getToolStore } from '../../game/help/tools.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import { describeAction } from './directions.ts';
+import { describeAction, describeTask } from './directions.ts';
 import { pointAtFailover } from './failover-walkthrough.ts';
-import { findPlace, isConsole } from './find-place.ts';
+import { findPlace, isConsole, needsHiddenPanel } from './find-place.ts';
 import {
   findElementByName,
   findUsableElement,
@@ -19,20 +18,10 @@ import {
   pointAtControl,
   textGuidance,
 } from './guidance.ts';
-import { needsHiddenPanel } from './hidden-panels.ts';
-import { pointAtCall } from './point-at-call.ts';
-import {
-  pointAtBreaker,
-  pointAtInstallation,
-  pointAtLun,
-  pointAtOrder,
-  pointAtRemoval,
-} from './point-at-repair.ts';
 import { pointAtWait } from './point-at-wait.ts';
 import { pointAtShell, pointInConsole } from './point-in-console.ts';
-import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
+import { findRoomControl } from './room-controls.ts';
 import { getSoloGuidance } from './solo-guidance.ts';
-import { describeTask } from './task-text.ts';
 
 /** How much help the trainee has asked for, and in which language. */
 export interface CoachPreferences {
@@ -112,8 +101,8 @@ function describeGoal({ session }: Game, step: Extract<NextStep, { readonly kind
   const { goal, why } = describeTask(world, step.command);
   // The texts for a part already say why it must be replaced, which can be its size.
   const isAboutPart = step.command.type === 'removePart' || step.command.type === 'installPart';
-  const symptom = isAboutPart ? null : findStepSymptom(step);
-  const reason = symptom === null ? why : describeSymptom(world, symptom);
+  const reason =
+    step.purpose.kind === 'repair' && !isAboutPart ? describeProblem(step.purpose.problem, translate) : why;
   return { goal, ...(reason !== undefined && { why: reason }) };
 }
 
@@ -129,43 +118,12 @@ function pointAtAction(game: Game, room: RoomHandle | null, command: Command): G
     isConsole(place) &&
     findElementByName(document, 'dialog:modal button', t('app:shell.close'));
   if (close) return pointAtControl(close);
-  const pointer = place === 'command-prompt' ? null : pointAtCommand({ session, room }, command);
+  const pointer =
+    findRoomControl(command)?.point({ session, room }, command) ??
+    (place === 'command-prompt' ? null : (pointAtShell(world, command) ?? pointInConsole(world, command)));
   if (pointer !== null) return pointer;
-  const { how, values } = describeAction(world, command, tools);
+  const { how, values, isHighlighted } = describeAction(world, command, tools);
   const text = { ...textGuidance(how), values: values.map((one) => ({ ...one, isCurrent: false })) };
   // The control of a highlighted command can be a moment away.
-  return describeTask(world, command, tools).how === undefined ? { ...text, isVague: true } : text;
-}
-
-function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {
-  const { world } = context.session.frame();
-  switch (command.type) {
-    case 'connectCable':
-      return pointAtCable(context, command);
-    case 'disconnectCable':
-      return pointAtPlug(context, command.port);
-    case 'pressPowerButton':
-      return pointAtPowerButton(context, command.device, 'press');
-    case 'holdPowerButton':
-      return pointAtPowerButton(context, command.device, 'hold');
-    case 'removePart':
-      return pointAtRemoval(context, command);
-    case 'installPart':
-      return pointAtInstallation(context, command);
-    case 'resetBreaker':
-      return pointAtBreaker(context, command);
-    case 'enableArrayDisk':
-      return pointAtLun(context, command);
-    case 'callTechnician':
-      return pointAtCall(world, command);
-    case 'orderPart':
-      return pointAtOrder(command);
-    case 'shutDownComputer': {
-      const node = findNodeByName(world, command.node);
-      const device = node && world.entities.device[node.device];
-      return device ? pointAtPowerButton(context, device.name, 'press') : null;
-    }
-    default:
-      return pointAtShell(world, command) ?? pointInConsole(world, command);
-  }
+  return isHighlighted ? { ...text, isVague: true } : text;
 }

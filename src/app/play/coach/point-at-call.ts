@@ -1,6 +1,5 @@
 import type { CommandOf, World } from '#domain';
 import { t } from '#i18n';
-import { describeDirections } from './directions.ts';
 import {
   findElementByName,
   findUsableElement,
@@ -8,6 +7,7 @@ import {
   pointAtControl,
   pointAtOption,
 } from './guidance.ts';
+import { listTaskValues } from './task-values.ts';
 
 /** Points at the next control on the way through the Call menu and the technician's dialog box. */
 export function pointAtCall(world: World, command: CommandOf<'callTechnician'>): Guidance | null {
@@ -19,7 +19,7 @@ export function pointAtCall(world: World, command: CommandOf<'callTechnician'>):
       findUsableElement('.tabs .tab:last-child:not([aria-current])');
     return control && pointAtControl(control);
   }
-  const { values = [] } = describeDirections(world, command) ?? {};
+  const values = listTaskValues(world, command);
   for (const [index, list] of [...(submit.closest('form')?.querySelectorAll('select') ?? [])].entries()) {
     const option = [...list.options].find(({ text }) => text === values[index]?.value);
     if (option?.selected === false) return pointAtOption(list, option);

@@ -1,5 +1,6 @@
 import type { Command, World } from '#domain';
 import { t } from '#i18n';
+import { findPowerShellStep } from '#session';
 import { elementBounds, isElementInteractive } from '../messages/page-geometry.ts';
 import type { ConsolePath } from './console-path-model.ts';
 import { findConsolePath } from './console-paths.ts';
@@ -21,7 +22,6 @@ import {
   textGuidance,
 } from './guidance.ts';
 import { explainField, pointAtField } from './point-at-field.ts';
-import { findPowerShellStep } from './powershell-steps.ts';
 
 /** Points at the next console control for a command, or returns null if the command has no console path. */
 export function pointInConsole(world: World, command: Command): Guidance | null {

@@ -19,9 +19,8 @@ import { useStore } from '../../../platform/store/external-store.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { GlossaryText } from '../../../shell/glossary/glossary-text.tsx';
-import { describeAction } from '../../coach/directions.ts';
-import { needsHiddenPanel } from '../../coach/hidden-panels.ts';
-import { describeTask } from '../../coach/task-text.ts';
+import { describeAction, describeTask } from '../../coach/directions.ts';
+import { needsHiddenPanel } from '../../coach/find-place.ts';
 import { describeWait, findSkipOffer } from '../../coach/wait-text.ts';
 import { RetreatOffer } from './retreat-offer.tsx';
 import { useAnswerPrompt } from './use-answer-prompt.tsx';
@@ -39,7 +38,7 @@ type ActionStep = Extract<NextStep, { readonly kind: 'act' }>;
 /** The steps of one repair, or for one cause, belong together. Each other step is work of its own. */
 function getSubject({ command, purpose }: ActionStep): string {
   if (purpose.kind === 'solution') return purpose.cause ?? serializeCanonical(command);
-  return serializeCanonical(purpose.kind === 'prepare' ? purpose.next : purpose);
+  return serializeCanonical(purpose);
 }
 
 /** Lists what the answer hint of a case says about its root causes, including those that need only patience. */

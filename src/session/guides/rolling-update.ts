@@ -1,13 +1,10 @@
-import type { Command, CommandType, ComputerNode, World } from '#domain';
+import type { Command, ComputerNode, World } from '#domain';
 import { listClusterNodes, rows } from '#domain/selectors';
 import type { Procedure } from '../repairs/procedure.ts';
+import { type Guide, onNode } from './guide.ts';
 
-const UPDATE_COMMANDS: readonly CommandType[] = [
-  'drainNode',
-  'installUpdate',
-  'restartComputer',
-  'resumeClusterNode',
-];
+/** A node is drained, updated, restarted and resumed, and one drain can fail. */
+const MAX_STEPS_PER_NODE = 5;
 
 const ownsGroups = (world: World, { id }: ComputerNode): boolean =>
   rows(world, 'group').some(({ owner }) => owner === id);
@@ -34,16 +31,13 @@ function listNextStep(world: World, planned: readonly string[]): readonly Comman
   return [{ type: next.cumulativeUpdate === 'pendingRestart' ? 'restartComputer' : 'installUpdate', node }];
 }
 
-export const isUpdateCommand = ({ type }: Command): boolean => UPDATE_COMMANDS.includes(type);
-
 /**
  * Finishes a rolling update from the state that the nodes are in. The trainee can update them in any order, and
  * the solution's order could then restart the only node that is serving users.
  */
-export function* finishRollingUpdate(world: World, planned: readonly string[]): Procedure {
+function* finishRollingUpdate(world: World, planned: readonly string[]): Procedure {
   let latest = world;
-  // A node needs each command once, unless a drain fails.
-  for (let count = 0; count < listClusterNodes(world).length * (UPDATE_COMMANDS.length + 1); count++) {
+  for (let count = 0; count < listClusterNodes(world).length * MAX_STEPS_PER_NODE; count++) {
     const [command] = listNextStep(latest, planned);
     const next: World = command === undefined ? latest : yield command;
     if (next === latest) break;
@@ -51,3 +45,13 @@ export function* finishRollingUpdate(world: World, planned: readonly string[]): 
   }
   return latest;
 }
+
+/** The part of a guide that the commands of a rolling update share. */
+export const rollingUpdateStep = {
+  ...onNode,
+  needsIdleCluster: true,
+  perform(world, _, { solution }) {
+    const planned = solution.flatMap((one) => (one.type === 'installUpdate' ? one.node : []));
+    return planned.length > 0 && finishRollingUpdate(world, planned);
+  },
+} satisfies Guide<Extract<Command, { readonly node: string }>>;

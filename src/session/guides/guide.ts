@@ -1,0 +1,120 @@
+import type { Command, CommandOf, CommandType, World } from '#domain';
+import type { ConsoleId } from '#levels';
+import type { DamageKind } from '../repairs/damage.ts';
+import type { Procedure } from '../repairs/procedure.ts';
+
+/** Where a trainee issues a command. `screen` is a server's screen itself, such as its Start menu or Setup. */
+export type CommandPlace =
+  | ConsoleId
+  | 'screen'
+  | 'rack'
+  | 'sparesCart'
+  | 'partsShelf'
+  | 'deviceSettings'
+  | 'callMenu'
+  | 'faultList'
+  | 'objectiveBar'
+  | 'pager'
+  | 'workbench'
+  | 'yearPlan';
+
+/** The solution of which a command is a step. */
+export interface StepContext {
+  readonly solution: readonly Command[];
+  /** The steps up to and including this one, so that repeated commands can be counted. */
+  readonly before: readonly Command[];
+  /** Whether a cable must use the solution's own ports, although others usually serve as well. */
+  readonly isStrict: boolean;
+}
+
+/** Something that the trainee has built in place of a step: `subject` has `actual` where it needs `wanted`. */
+export interface Conflict {
+  readonly conflict: 'misplaced' | 'wrongGroup' | 'wrongType' | 'wrongQuorum';
+  readonly subject: string;
+  readonly actual: string;
+  readonly wanted: string;
+}
+
+export type TextValues = Readonly<Record<string, string | number>>;
+
+/** The empty string keeps the literal type of each key, from which `TaskKey` is derived. */
+type Key = '' | (string & {});
+
+/** Everything that Help, the coach and the findings know about one type of command. See ADR 0047. */
+export interface Guide<C extends Command = Command> {
+  // When two commands are the same action
+
+  /** The fields that tell the commands apart. By default, their object does, and not a console's node or a new name. */
+  readonly identity?: readonly (keyof C)[];
+  /** Returns the objects that it changes. By default, that is its part, port, device, disk, resource or group. */
+  objects?(command: C): readonly string[];
+  /** Another type of command that has the same effect on the same object. */
+  readonly alsoBy?: CommandType;
+  /** The field with the name of a new object, which is the trainee's choice. */
+  readonly names?: keyof C;
+
+  // When it is done
+
+  /** Whether its result exists. Undefined if the world does not show that. */
+  isDone?(world: World, command: C, context: StepContext): boolean | undefined;
+  /** `background`: the next step needs work that outlasts the cluster's transitions. `retry`: it can fail at first. */
+  readonly effect?: 'background' | 'retry';
+
+  // What it needs first
+
+  /** Whether it must wait while a node is starting or stopping, or a group is in transition. */
+  readonly needsIdleCluster?: true;
+  /** The damage that would spoil its result without getting it rejected. */
+  readonly needsRepairOf?: readonly DamageKind[];
+  findConflict?(world: World, command: C, context: StepContext): (Conflict & { repair: Procedure }) | false;
+  /** Fits the solution's values to the trainee's system. */
+  adapt?(world: World, command: C): C;
+  /** Returns the commands that do the step's work from this state, if the command alone cannot. */
+  perform?(world: World, command: C, context: StepContext): Procedure | false;
+
+  // Where it is on screen
+
+  /** Returns the place for values that its usual console has no control for. */
+  otherPlace?(command: C): CommandPlace | false;
+  /** Selects its text in `coach:task`, which is named after its type by default. Null if none fits. */
+  task?(command: C, world: World): Key | null;
+  /** The values that its text assumes. A custom level can use others, for which the text would be wrong. */
+  readonly assumes?: Partial<C>;
+  /** Returns the values that its text needs besides its own fields. */
+  values?(command: C, world: World): TextValues;
+
+  // Its command line
+
+  /** Returns the lines for Command Prompt, in order. */
+  lines?(command: C, world: World): readonly string[];
+  /** Returns the line for PowerShell. `lines` means that there is no cmdlet, and PowerShell runs the same programs. */
+  readonly powerShell?: 'lines' | { line(command: C): string | undefined }['line'];
+  /** Whether it needs a connection to the cluster, which the node that it names may lack. */
+  readonly runsOnMember?: true;
+}
+
+export type Guides = { readonly [T in CommandType]?: Guide<CommandOf<T>> };
+
+/** Gives a place to the guides of the commands that are issued there. Null means that no control issues them. */
+export const inPlace = <const G extends Guides>(place: CommandPlace | null, guides: G) =>
+  Object.fromEntries(Object.entries(guides).map(([type, guide]) => [type, { ...guide, place }])) as {
+    readonly [T in keyof G]: G[T] & { readonly place: CommandPlace | null };
+  };
+
+/** The guide of a command whose `node` is what it changes, and not merely where the console runs. */
+export const onNode = { objects: ({ node }: { readonly node: string }) => [node] };
+
+export const when = (condition: boolean, line: string): readonly string[] => (condition ? [line] : []);
+/** Quotes an argument for Command Prompt. */
+export const quote = (text: string): string => (/[\s,]/.test(text) ? `"${text}"` : text);
+/** Quotes an argument for PowerShell. */
+export const quoteName = (name: string): string => (/^[\w-]+$/.test(name) ? name : `"${name}"`);
+export const listNames = (names: readonly string[] = []): string => names.map(quoteName).join(',');
+/** Formats an optional PowerShell parameter or switch, with its leading space. */
+export const optional = (name: string, value: string | boolean | undefined): string =>
+  value ? ` -${name}${value === true ? '' : ` ${value}`}` : '';
+/** Formats a PowerShell assignment to each property that has a value. */
+export const assign = (object: string, properties: Readonly<Record<string, number | undefined>>) =>
+  Object.entries(properties).flatMap(([name, value]) =>
+    value === undefined ? [] : `(${object}).${name} = ${value}`,
+  );
