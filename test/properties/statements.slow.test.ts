@@ -42,7 +42,7 @@ function expectNoContradiction(session: Session): void {
     .filter(({ text }) => names.some((name) => text.startsWith(`${name} `)));
   expect(green).toEqual([]);
   const messages = listPagerMessages(world, translate, getPagerOptions(level, 'en', false));
-  const outdated = findOutdatedMessages(messages, world.events);
+  const outdated = findOutdatedMessages(messages, world);
   const contradicted = messages
     .filter((message) => !outdated.has(message) && message.event.type === 'users.restored')
     .filter(({ event }) => down.some(({ id }) => id === event.subject));

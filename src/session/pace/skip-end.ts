@@ -1,6 +1,6 @@
 import { type Cause, type DomainEvent, isBackgroundEvent, isTraineeCause, type World } from '#domain';
 import { listNeglectedServices, listWork } from '#domain/selectors';
-import { minutes } from '#kernel';
+import { minutes, ms, seconds } from '#kernel';
 import { isFailureEvent } from '../failures.ts';
 import { findFirstOccurrence, isSameCause } from '../repeated-events.ts';
 import type { Frame } from '../session-types.ts';
@@ -52,11 +52,17 @@ const NEWS =
 /** A skip continues past a failure that affects nobody if its message arrives within this time. */
 const ALERT_DELAY_MS = minutes(1);
 
+/** Stages of one failure that are at most this far apart are one piece of news, as when two groups fail. */
+const SAME_NEWS_MS = seconds(1);
+
 const isWait = ({ kind }: SkipDestination): boolean =>
   kind === 'work' || kind === 'recovery' || kind === 'outsideFailure';
 
 /** Whether an event is a stage of what the trainee chose to wait for. */
-function isExpected({ plan: { destination }, start, stops }: Skip, { type, cause }: DomainEvent): boolean {
+function isExpected(
+  { plan: { destination }, start, stops }: Skip,
+  { type, cause, at }: DomainEvent,
+): boolean {
   // A power or site failure has many consequences, and only a further outage needs a decision.
   if (destination.kind === 'outsideFailure') return type !== 'users.lost';
   if (!STAGES.test(type)) return false;
@@ -65,23 +71,24 @@ function isExpected({ plan: { destination }, start, stops }: Skip, { type, cause
   // A colleague's steps need no response, and their report is a message.
   if (destination.kind === 'work' && destination.work.kind === 'colleague' && isTraineeCause(cause))
     return true;
+  // A fault that the trainee knows can repeat its symptoms while they wait for its repair.
+  const isCoveredBy = (alert: Alert) =>
+    alert.at <= start.now &&
+    (at - alert.at <= SAME_NEWS_MS || (destination.kind === 'work' && alert.event.cause.kind === 'fault'));
+  const alerts = type === 'users.lost' ? [] : (stops.listAlerts?.(start) ?? []);
   const known: readonly Cause[] = [
     ...(destination.kind === 'work' ? [destination.work.cause] : []),
     ...(isWait(destination) || isAutomaticRecovery(start)
       ? Object.values(start.ledger.open).map((outage) => outage.cause)
       : []),
-    // A fault that the trainee knows can repeat its symptoms while they wait for its repair.
-    ...(destination.kind === 'work' && type !== 'users.lost'
-      ? (stops.listAlerts?.(start) ?? [])
-      : []
-    ).flatMap(({ at, event }) => (at <= start.now && event.cause.kind === 'fault' ? event.cause : [])),
+    ...alerts.filter(isCoveredBy).map(({ event }) => event.cause),
   ];
   return known.some((one) => isSameCause(one, cause));
 }
 
 const listNewAlertTimes = (skip: Skip, world: World): readonly number[] =>
   (skip.stops.listAlerts?.(world) ?? []).flatMap(({ at, event, isQuestion }) =>
-    at > skip.start.now && (isQuestion || !isExpected(skip, event)) ? at : [],
+    at > skip.start.now && (isQuestion || !isExpected(skip, { ...event, at: ms(at) })) ? at : [],
   );
 
 function needsDecision(skip: Skip, before: World, { world, events }: Frame): boolean {

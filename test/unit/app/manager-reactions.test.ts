@@ -71,7 +71,7 @@ describe('an estimate', () => {
     answer(session, 'manager', 'within2');
     goTo(session, 9.2);
     const reactions = listManagerMessages(session).slice(1);
-    const outdated = findOutdatedMessages(reactions, session.frame().world.events);
+    const outdated = findOutdatedMessages(reactions, session.frame().world);
     expect(reactions.map((one) => [one.tone, outdated.has(one)])).toEqual([
       ['warning', true],
       ['good', false],

@@ -116,9 +116,31 @@ it('marks the messages about an earlier outage as outdated (S2)', () => {
   const messages = listPagerMessages(world(), translate).filter(({ event }) =>
     event.type.startsWith('users.'),
   );
-  const outdated = findOutdatedMessages(messages, world().events);
+  const outdated = findOutdatedMessages(messages, world());
   expect(messages.filter((one) => !outdated.has(one)).map(({ event }) => event.type)).toEqual(['users.lost']);
   expect([...outdated].map(({ event }) => event.type)).toContain('users.restored');
+});
+
+it('says that the cluster has stopped trying only while it has (S2)', () => {
+  const { session, world, wait } = start('75-one-technician');
+  const listCurrent = () => {
+    const messages = listPagerMessages(world(), translate);
+    const outdated = findOutdatedMessages(messages, world());
+    return messages
+      .filter((one) => !outdated.has(one) && one.title.startsWith('EVS1'))
+      .map(({ event }) => event.type);
+  };
+  const seen = new Set<string>();
+  while (world().now < minutes(5)) {
+    wait(1000);
+    seen.add(listCurrent().join());
+  }
+  expect([...seen]).toEqual(['', 'group.failingOver', 'group.failed']);
+  expect(listPagerMessages(world(), translate).find(({ title }) => title === 'EVS1 has failed')?.at).toBe(
+    world().events.findLast(({ type }) => type === 'group.failed')?.at,
+  );
+  session.submit({ type: 'onlineGroup', group: 'EVS1' });
+  expect(listCurrent()).toEqual([]);
 });
 
 it('names the action that has blocked the solution, and finds none after its undo (H2)', () => {

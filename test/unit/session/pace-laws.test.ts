@@ -244,3 +244,12 @@ it("speeds up a planned move in a year's maintenance window, and leaves the wind
   run.session.advanceTo(ms(run.world().now + 10_000));
   expect([Object.keys(run.world().ledger.open), run.pacer.pace()]).toEqual([['evs:EVS1'], 10]);
 });
+
+it('does not stop a skip for each group that fails in the same outage (T6)', () => {
+  const run = start('75-one-technician', 2);
+  const stops: number[] = [];
+  run.pacer.onSkipped(() => stops.push(run.world().now));
+  while (run.world().now < minutes(12)) run.skip();
+  expect(stops.filter((at, index) => at - (stops[index - 1] ?? 0) < 1000)).toEqual([]);
+  expect(run.world().events.filter(({ type, at }) => type === 'group.failed' && at > 0)).toHaveLength(2);
+});

@@ -9,7 +9,7 @@ export interface RepeatableMessage extends PagerCard {
   readonly event: DomainEvent;
   readonly needsDecision: boolean;
   /** Present if the alert has occurred more than once. The message has the first time and the latest text. */
-  readonly repeats?: { readonly count: number; readonly lastAt: SimTime };
+  readonly repeats?: { readonly count: number; readonly lastAt: SimTime; readonly lastEvent: DomainEvent };
 }
 
 /** Turns a repeated alert into one message with a count (T6). An unchanged message of `earlier` is reused. */
@@ -24,7 +24,7 @@ export function mergeRepeats<M extends RepeatableMessage>(
     // An ID begins with that of its event. The rest tells apart the messages about one event.
     const key = needsDecision ? id.replace(/^\d+/, String(findFirstOccurrence(events, event).id)) : id;
     const first = merged.get(key);
-    const repeats = { count: (first?.repeats?.count ?? 1) + 1, lastAt: at };
+    const repeats = { count: (first?.repeats?.count ?? 1) + 1, lastAt: at, lastEvent: event };
     merged.set(key, first ? { ...first, title, body, repeats } : message);
   }
   const findEarlier = ({ event, body, repeats }: M) =>

@@ -195,7 +195,7 @@ function listAlerts(
   // Every node logs `network.down`, sometimes repeatedly. The status changes above replace those events.
   const others = events
     .filter(({ type }) => type !== 'network.down' && (type !== 'users.lost' || !hasLateCalls))
-    .filter((event) => !isRestoredEmpty(event, events))
+    .filter((event) => !isRestoredEmpty(event, events) && !isFailedAttempt(event, events))
     .filter((event) => !isAutomaticCheck(event) && !isColleagueJob(event, events))
     .filter(
       ({ type, subject }) => subject !== unwatchedGroup && unreportedEvents[monitoring]?.test(type) !== true,
@@ -253,6 +253,13 @@ const isColleagueJob = ({ type, cause }: DomainEvent, events: readonly DomainEve
 const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly DomainEvent[]): boolean =>
   type === 'users.restored' &&
   events.some((other) => other.type === 'users.mailMissing' && other.at === at && other.subject === subject);
+
+/** Whether a group has failed on one node only, and the cluster goes on to try another (V-46). */
+const isFailedAttempt = ({ type, id, at, subject }: DomainEvent, events: readonly DomainEvent[]): boolean =>
+  type === 'group.failed' &&
+  events.some(
+    (one) => one.at === at && one.id > id && one.type === 'group.failingOver' && one.subject === subject,
+  );
 
 function findRequest({ event, turn }: Alert): StatusRequest | undefined {
   if (turn === '') return event.type === 'users.lost' ? { to: 'reception', question: 'status' } : undefined;

@@ -45,7 +45,7 @@ export function PagerPanel(props: {
   const { t } = useTranslation('room');
   const messages = usePagerMessages(world, game.session);
   useAnnounceMessages(messages);
-  const outdated = useMemo(() => findOutdatedMessages(messages, world.events), [messages, world.events]);
+  const outdated = useMemo(() => findOutdatedMessages(messages, world), [messages, world]);
   const updates = isOnCallLevel(level) ? world.goal.incident?.updates : undefined;
   const newest = sortMessagesForDisplay(messages, (message) => !outdated.has(message), updates);
   const [{ planOpen }] = useSettings();
