@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import { publicRoutes } from '#api';
-import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
+import { getLabActivity, isGradableAttempt, MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
 import { restrictToInstructors } from './accounts/access-control.ts';
 import { addAccountRoutes, addSignInRoutes } from './accounts/account-routes.ts';
 import { InstructorAccounts } from './accounts/instructor-accounts.ts';
@@ -155,7 +155,14 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
 
 async function createServices(options: ClassServerOptions, log: FastifyBaseLogger): Promise<ServerServices> {
   const { store, verifier, levels, exams: examSource, now = Date.now, stalls } = options;
-  const attempts = new AttemptVerifier(store, verifier, log, options.verificationWaitMs);
+  const analyzer = new AttemptAnalyzer(store, verifier.createBackgroundProcess(), log);
+  const attempts = new AttemptVerifier(store, verifier, log, {
+    waitMs: options.verificationWaitMs,
+    onFinalized(seat, result) {
+      if (getLabActivity(seat.class).score === 'downtime' && isGradableAttempt(result))
+        analyzer.enqueue({ seat: seat.id, result });
+    },
+  });
   const exams = new HostedExamService(new ExamStore(store.database), now);
   const signingKey = await loadSigningKey(store);
   return {
@@ -164,7 +171,7 @@ async function createServices(options: ClassServerOptions, log: FastifyBaseLogge
       eraseTrainee(store, log, request),
     ),
     attempts,
-    analyzer: new AttemptAnalyzer(store, verifier.createBackgroundProcess(), log),
+    analyzer,
     exams,
     examSource,
     levels,

@@ -6,9 +6,9 @@ import type { SqlRow } from '../store/database.ts';
 import { MIGRATIONS } from '../store/migrate.ts';
 import { CLASS_TABLES } from '../store/tables.ts';
 
-/** The tables of a class that an archive contains. Credentials are left out. */
+/** The tables of a class that an archive contains. Credentials and derived analyses are left out. */
 export const ARCHIVED_CLASS_TABLES = CLASS_TABLES.filter(
-  (table) => table !== 'seat_sessions' && table !== 'seat_requests',
+  (table) => table !== 'seat_sessions' && table !== 'seat_requests' && table !== 'attempt_analyses',
 );
 
 /** The tables that an archive contains. Accounts, server settings and LTI links are not among them. */

@@ -10,8 +10,9 @@ import { mapValues } from '#kernel';
 import { type AnyClass, type Course, isPretest, type Lab } from '../classes/class-kinds.ts';
 import { findCourseOf } from '../history/history-store.ts';
 import type { ServerServices } from '../services.ts';
+import type { SeatAttempt } from '../store/attempt-analyses.ts';
 import { withRunSeats } from '../team/team-seats.ts';
-import { getAttemptKey, type SeatAttempt } from '../verifier/attempt-analyzer.ts';
+import { getAttemptKey } from '../verifier/attempt-analyzer.ts';
 import { listActivitySeats } from './activity-seats.ts';
 import { loadActivities } from './course-record.ts';
 import { buildGradebook } from './gradebook.ts';
@@ -20,10 +21,6 @@ import { readAnswers } from './read-answers.ts';
 interface Attempt extends SeatAttempt {
   readonly trainees: string[];
 }
-
-/** Only a wrong diagnosis can be a finding in a gold run. */
-const isFlawless = ({ result: { score, row } }: SeatAttempt): boolean =>
-  score?.medal === 'gold' && (row?.diagnosis?.grade ?? 'correct') === 'correct';
 
 /** Lists the gradebook's attempts at a lab, each with the trainees who took part in it. */
 async function listAttempts(
@@ -100,19 +97,16 @@ export async function buildClassFindings(services: ServerServices, record: AnyCl
   );
   const gradebook = await buildGradebook(services, course ?? record, activities);
   const requested = [];
-  for (const lab of activities.filter((one) => one.kind === 'lab')) {
-    const attempts = await listAttempts(services, course, lab, gradebook);
-    const flawed = attempts.filter((one) => !isFlawless(one)).map(({ seat, result }) => ({ seat, result }));
-    requested.push({ lab, attempts, analyses: analyzer.request(lab.id, flawed) });
-  }
-  const [questions, votes] = await Promise.all([
+  for (const lab of activities.filter((one) => one.kind === 'lab'))
+    requested.push({ lab, attempts: await listAttempts(services, course, lab, gradebook) });
+  const [questions, votes, analyses] = await Promise.all([
     listQuestions(services, gradebook),
     listVotes(services, gradebook),
-    analyzer.settle(),
+    analyzer.request(requested.flatMap(({ attempts }) => attempts)),
   ]);
-  const all = requested.flatMap(({ analyses }) => [...analyses.values()]);
+  const all = [...analyses.values()];
   return {
-    labs: requested.map(({ lab, attempts, analyses }) => ({
+    labs: requested.map(({ lab, attempts }) => ({
       activity: lab.id,
       levelId: lab.levelId,
       runs: attempts.map((one): ReviewedRun => {

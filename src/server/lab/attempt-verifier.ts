@@ -41,6 +41,12 @@ interface SeatCache {
   lastResults: readonly AttemptResult[];
 }
 
+interface AttemptVerifierOptions {
+  readonly waitMs?: number | undefined;
+  /** Called when the result of an attempt that has ended is stored. */
+  readonly onFinalized?: (seat: SeatIn<Lab>, result: AttemptResult) => void;
+}
+
 /** Verifies class attempts by replaying them. A verified attempt that has ended is never replayed again. */
 export class AttemptVerifier {
   /** Replaying a year takes seconds, so years have a low-priority process and never delay other labs. */
@@ -50,6 +56,7 @@ export class AttemptVerifier {
   private readonly verifier: VerifierProcess;
   private readonly designs: DesignScorer;
   private readonly log: Pick<FastifyBaseLogger, 'error'>;
+  private readonly onFinalized: AttemptVerifierOptions['onFinalized'];
   private readonly seats = new Map<string, SeatCache>();
   private readonly levels = new Map<
     string,
@@ -61,8 +68,9 @@ export class AttemptVerifier {
     store: ClassStore,
     verifier: VerifierProcess,
     log: Pick<FastifyBaseLogger, 'error'>,
-    waitMs = WAIT_MS,
+    { waitMs = WAIT_MS, onFinalized }: AttemptVerifierOptions = {},
   ) {
+    this.onFinalized = onFinalized;
     this.waitMs = waitMs;
     this.store = store;
     this.verifier = verifier;
@@ -195,7 +203,10 @@ export class AttemptVerifier {
 
   /** Records an ended attempt. A failed verification is only cached, so that a later release can retry. */
   private async finalize(seat: SeatIn<Lab>, result: AttemptResult, { ended }: SeatCache): Promise<void> {
-    if (result.doubt === null) await this.store.results.add(seat, result);
+    if (result.doubt === null) {
+      await this.store.results.add(seat, result);
+      this.onFinalized?.(seat, result);
+    }
     ended.set(result.attempt, result);
   }
 

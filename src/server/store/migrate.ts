@@ -16,6 +16,7 @@ import { teamsMigration } from './migrations/012-teams.ts';
 import { teamActivityMigration } from './migrations/013-team-activity.ts';
 import { admissionMigration } from './migrations/014-admission.ts';
 import { scriptsMigration } from './migrations/015-scripts.ts';
+import { analysesMigration } from './migrations/016-analyses.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -41,6 +42,7 @@ export const MIGRATIONS: Migrations = {
   '013-team-activity': teamActivityMigration,
   '014-admission': admissionMigration,
   '015-scripts': scriptsMigration,
+  '016-analyses': analysesMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

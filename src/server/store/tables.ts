@@ -16,10 +16,14 @@ import type { ExamEvidence, LabRun, StoredExamSettings, TimedExamAction, Unverif
 import type { CompiledLevel } from '#levels';
 import type { Workspace } from '#session';
 import type { ExamSessionContent } from '../exam/exam-content.ts';
+import type { analyzeAttempt } from '../verifier/analyze-attempt.ts';
 import type { Json } from './json.ts';
 
 /** When a team member was first present in an unfinished attempt, in wall-clock ms, by attempt number. */
 export type Attendance = Readonly<Record<number, number>>;
+
+/** Only the build that has stored an analysis reads it, so its shape can change without a migration. */
+export type Analysis = NonNullable<Awaited<ReturnType<typeof analyzeAttempt>>>;
 
 /** A Boolean that is stored as 0 or 1. */
 type Flag = number;
@@ -61,6 +65,13 @@ export interface Tables {
   states: OfSeat & { body: Json<ReportedDeskState> };
   past_states: OfSeat & { next: number; body: Json<ReportedDeskState> };
   attempt_results: OfSeat & { attempt: number; body: Json<AttemptResult> };
+  attempt_analyses: OfSeat & {
+    attempt: number;
+    ending: string;
+    build: string;
+    basis: string;
+    body: Json<Analysis>;
+  };
   checkpoints: OfSeat & { heard: number; body: Json<ReportedDeskState>; result: Json<AttemptResult> | null };
   adjustments: OfSeat & { activity: string; n: number; body: Json<AdjustmentRecord> };
   history: { class: string; n: number; body: Json<HistoryRecord> };
@@ -139,6 +150,7 @@ export const SEAT_TABLES = [
   'states',
   'past_states',
   'attempt_results',
+  'attempt_analyses',
   'checkpoints',
   'adjustments',
   'teams',
