@@ -25,6 +25,7 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'node.notRunning': 53,
   'node.notUp': 5050,
   'node.notPaused': 5058,
+  'node.stopping': 5073,
   'node.notDown': 5023,
   'node.serviceRunning': 1056,
   'node.serviceNotRunning': 1062,

@@ -409,3 +409,16 @@ it('the coach does not ask to reset a server that the trainee has reset already'
   expect(session.deeds().filter(({ command }) => command.type === 'holdPowerButton')).toHaveLength(1);
   expect(session.report().medal).toBe('gold');
 });
+
+it('judges a restart by the state in which the node began to shut down', () => {
+  const listBroken = (before: readonly Command[], after: readonly Command[]) => {
+    const session = startVariant(PATCH);
+    for (const command of [...before, { type: 'restartComputer', node: 'NODE2' } as const, ...after])
+      session.submit(command);
+    playTyped(session, [5]);
+    return session.frame().world.goal.unsafeActs.map(({ constraint }) => constraint?.kind);
+  };
+  const drain: Command = { type: 'drainNode', node: 'NODE2' };
+  expect(listBroken([drain], [{ type: 'resumeClusterNode', node: 'NODE2' }])).toEqual([]);
+  expect(listBroken([], [drain])).toEqual(['drainFirst']);
+});

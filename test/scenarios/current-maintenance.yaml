@@ -34,6 +34,23 @@ cases:
       - expect: { group: FS1, owner: A, state: Online }
       - run: (Get-ClusterNode A).DrainStatus | findstr NotInitiated
 
+  - id: WS-56-a-node-that-is-shutting-down-cannot-be-resumed-or-paused
+    cites: [WS-56]
+    given:
+      nodes: [A, B, C]
+      quorum: { kind: dynamic, witness: share }
+      fileServers: [{ name: FS1, owner: A }]
+    steps:
+      - run: Suspend-ClusterNode B -Drain -Wait
+      - shutdown: B
+      - refused: { step: { run: Resume-ClusterNode B }, code: node.stopping }
+      - refused: { step: { resume: B }, code: node.stopping }
+      - expect: { node: B, state: Paused }
+      - wait: 3m
+      - shutdown: C
+      - refused: { step: { run: Suspend-ClusterNode C }, code: node.stopping }
+      - refused: { step: { run: Suspend-ClusterNode C -Drain }, code: node.stopping }
+
   - id: WS-84-roles-do-not-return-by-default
     cites: [WS-84, WS-55]
     given:

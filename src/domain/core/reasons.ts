@@ -163,6 +163,7 @@ export const reasonCodes = [
   'node.notMember',
   'node.notUp',
   'node.notPaused',
+  'node.stopping',
   'node.notDown',
   'node.serviceRunning',
   'node.serviceNotRunning',

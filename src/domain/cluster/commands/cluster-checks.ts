@@ -1,3 +1,4 @@
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
 import { findGroupByName, findNodeByName, findResourceByName } from '../../core/tables.ts';
@@ -38,6 +39,14 @@ export function checkNodeState(
 ): CheckResult {
   const node = findNodeByName(world, name);
   return rejectIf(node === undefined || !states.includes(nodeState(world, node.id)), reason, { node: name });
+}
+
+/** A node whose Cluster service is stopping still appears as a member, but can no longer be paused or resumed [SIM]. */
+export function checkNodeNotStopping(world: World, name: string): CheckResult {
+  const node = findNodeByName(world, name);
+  const isStopping =
+    node !== undefined && chartStatePath(world, clusterServiceChartId(node.id)) === 'stopping';
+  return unlessInSetup(world, rejectIf(isStopping, 'node.stopping', { node: name }));
 }
 
 export function isNodePaused(world: World, name: string): boolean {

@@ -3,7 +3,12 @@ import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { ERROR_SUCCESS } from '../../core/protocol.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkNodeIsMember,
+  checkNodeNotStopping,
+  checkNodeState,
+} from './cluster-checks.ts';
 
 export interface PauseNode {
   readonly type: 'pauseNode';
@@ -20,6 +25,7 @@ export const pauseNode: CommandSpec<PauseNode> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, node),
+      () => checkNodeNotStopping(world, node),
       () => checkNodeState(world, node, ['Up', 'Paused'], 'node.notUp'),
       () => checkNodeState(world, node, ['Up'], 'node.alreadyPaused'),
     ]),

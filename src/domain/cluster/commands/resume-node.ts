@@ -2,7 +2,12 @@ import { clusterServiceChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkNodeIsMember,
+  checkNodeNotStopping,
+  checkNodeState,
+} from './cluster-checks.ts';
 
 export interface ResumeNode {
   readonly type: 'resumeNode';
@@ -19,6 +24,7 @@ export const resumeNode: CommandSpec<ResumeNode> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, node),
+      () => checkNodeNotStopping(world, node),
       () => checkNodeState(world, node, ['Paused'], 'node.notPaused'),
     ]),
   execute(tx, { node }) {

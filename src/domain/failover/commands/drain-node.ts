@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import {
   checkClusterReachable,
   checkNodeIsMember,
+  checkNodeNotStopping,
   checkNodeState,
   unlessInSetup,
 } from '../../cluster/commands/cluster-checks.ts';
@@ -41,6 +42,7 @@ export const drainNode: CommandSpec<DrainNode> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, command.node),
+      () => checkNodeNotStopping(world, command.node),
       () => checkNodeState(world, command.node, ['Up', 'Paused'], 'node.notUp'),
       () =>
         unlessInSetup(

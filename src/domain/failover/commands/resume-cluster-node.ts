@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import {
   checkClusterReachable,
   checkNodeIsMember,
+  checkNodeNotStopping,
   checkNodeState,
 } from '../../cluster/commands/cluster-checks.ts';
 import { msUntilFailbackWindow } from '../../cluster/groups/failback.ts';
@@ -28,6 +29,7 @@ export const resumeClusterNode: CommandSpec<ResumeClusterNode> = {
     runChecks([
       () => checkClusterReachable(world),
       () => checkNodeIsMember(world, node),
+      () => checkNodeNotStopping(world, node),
       () => withErrorCode(5050, checkNodeState(world, node, ['Up', 'Paused'], 'node.notPaused')),
       () => checkNodeState(world, node, ['Paused'], 'node.notPaused'),
     ]),
