@@ -8,10 +8,10 @@ import {
   isDeviceOn,
   isShift,
   listClusterNodes,
-  listCurrentRiskReasons,
   listDomainControllers,
   listParts,
   nodeState,
+  portLinkState,
   type RiskReportingMode,
   rows,
   storesOf,
@@ -30,6 +30,8 @@ export type OpenRisk =
   | {
       readonly kind: 'part' | 'controller' | 'node' | 'group' | 'backup' | 'diskSpace';
       readonly name: string;
+      /** The device's power supply that works, but has no input. */
+      readonly unpoweredSupply?: string;
     };
 
 /** In a year in production, a backup that is older than this has been missed at least once. */
@@ -52,6 +54,22 @@ function listDevicesWithFailedParts(world: World, monitoring: RiskReportingMode)
     .filter(({ name }) => isReported(name))
     .map(({ device }) => world.entities.device[device]?.name ?? '');
 }
+
+/** A design with one feed accepts the `power` area, so only this list shows a cord that was left out. */
+const listUnpoweredSupplies = (world: World, start: World): readonly OpenRisk[] =>
+  listParts(world)
+    .filter(
+      (part) =>
+        part.kind === 'supply' && getPartState(world, part) === 'Ok' && isDeviceOn(world, part.device),
+    )
+    .filter(({ ports }) =>
+      ports.some((id) => portLinkState(start, id) === 'up' && portLinkState(world, id) !== 'up'),
+    )
+    .map(({ device, name }) => ({
+      kind: 'part',
+      name: world.entities.device[device]?.name ?? '',
+      unpoweredSupply: name,
+    }));
 
 function listFailingBackups(world: World): readonly string[] {
   const events =
@@ -86,10 +104,7 @@ export function listOpenRisks(
   const { monitoring = 'full' } = level;
   if (monitoring === 'none') return [];
   const isYear = world.year !== undefined;
-  const accepted: readonly RiskArea[] = isYear ? listCurrentRiskReasons(getInitialWorld(level, seed)) : [];
-  const areas = readRiskIndicator(world, monitoring, isYear ? null : trials).fixable.filter(
-    (area) => !accepted.includes(area),
-  );
+  const areas = readRiskIndicator(world, monitoring, isYear ? null : trials).fixable;
   const controllers = listDomainControllers(world).filter(
     ({ device }) => device in world.entities.device && !isDeviceOn(world, device),
   );
@@ -101,6 +116,7 @@ export function listOpenRisks(
   return [
     ...areas.map((area) => ({ kind: 'redundancy', area }) as const),
     ...named('part', listDevicesWithFailedParts(world, monitoring)),
+    ...(isYear ? listUnpoweredSupplies(world, getInitialWorld(level, seed)) : []),
     ...named('controller', isServing ? controllers.map((one) => getControllerName(world, one)) : []),
     ...named(
       'node',

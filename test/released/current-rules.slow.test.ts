@@ -140,6 +140,16 @@ describe('a proposal in a year from rules version 14', () => {
     );
   }
 
+  it('keeps the limits of the design out of the open risks and the pager', async () => {
+    const session = await migrateAtProposal('resetPassword', false);
+    const listRiskEvents = () => session.frame().world.events.filter(({ type }) => type.startsWith('risk.'));
+    const before = listRiskEvents();
+    session.advanceTo(ms(session.frame().world.now + DAY_MS));
+    const { world } = session.frame();
+    expect([getYear(world).acceptedRisks, world.ledger.riskReasons]).toEqual([['power'], []]);
+    expect(listRiskEvents()).toEqual(before);
+  });
+
   it.each([
     ['resetPassword', true, true],
     ['resetPassword', false, false],

@@ -9,6 +9,7 @@ import { migrateNlb } from './version-12/nlb.ts';
 import { migrateScoring } from './version-12/scoring.ts';
 import { migrateForcedQuorum } from './version-13/forced-quorum.ts';
 import { migrateUpss } from './version-13/ups.ts';
+import { migrateAcceptedRisks } from './version-16/accepted-risks.ts';
 import { listExemptions, type SavedGoal } from './version-16/exemptions.ts';
 import { migrateGoal } from './version-16/goal.ts';
 import { migrateProposals } from './version-16/proposals.ts';
@@ -84,7 +85,7 @@ const keepWorld: Migration = (old) => old;
 
 /** Version 16 has one set of rules for every run (ADR 0045). */
 function migrateToVersion16(old: OldWorld): OldWorld {
-  return { ...migrateProposals(migrateGoal(old as unknown as World)) };
+  return { ...migrateAcceptedRisks(migrateProposals(migrateGoal(old as unknown as World))) };
 }
 
 /** The rules version and migrations of this build. */

@@ -2,6 +2,7 @@ import { hours } from '#kernel';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { endRun } from '../run/closing.ts';
+import { listCurrentRiskReasons } from '../run/risk.ts';
 import { QUARTER_MS, QUARTERS, WEEK_MS } from './calendar.ts';
 import { scheduleQuarter } from './quarter-events.ts';
 import type { YearRules } from './world.ts';
@@ -49,8 +50,10 @@ export const cancelContract = (tx: Tx): void => endRun(tx, 'lost');
 /** Starts a year with the review that precedes its first quarter. */
 export function openYear(tx: Tx, rules: YearRules): void {
   tx.setShelf({ ...rules.shelf, devices: [], cards: [] });
+  const acceptedRisks = listCurrentRiskReasons(tx.world);
   tx.setYear({
     rules,
+    ...(acceptedRisks.length > 0 && { acceptedRisks }),
     quarter: 0,
     isInReview: false,
     money: rules.savings,

@@ -1,6 +1,7 @@
 import type { Spare } from '../repair/world.ts';
 import type { Diagnosis } from '../run/incident/incident.ts';
 import type { Proposal, ProposalId } from '../run/incident/proposal.ts';
+import type { RiskReason } from '../run/ledger.ts';
 import type { Shelf } from '../shelf/world.ts';
 import type { ChangeKind, drawnKinds, ThreatKind, YearFaultKind, YearMark } from './event-kinds.ts';
 
@@ -114,6 +115,8 @@ export interface Year {
   /** Whether the trainee can pause during an outage and undo commands. */
   readonly isRelaxed: boolean;
   readonly marks?: readonly YearMark[];
+  /** The areas in which the design has no redundancy. They are not reported as risks. Absent if there are none. */
+  readonly acceptedRisks?: readonly RiskReason[];
   /** Present if the trainee ended a year that could no longer earn a medal. */
   readonly isEndedEarly?: true;
   /** The number of items that have been drawn from each pool. */

@@ -139,7 +139,8 @@ function quorumAtRisk(world: World): boolean {
 
 /**
  * Lists the areas that have an avoidable single point of failure. Both the time at risk and the redundancy
- * objective use this rule. The list is empty until a service with users has been up.
+ * objective use this rule. The list is empty until a service with users has been up. In a year in production, it
+ * omits the limits of the design.
  */
 export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
   const serving = listScoredServices(world).filter(({ users }) => users > 0);
@@ -153,7 +154,9 @@ export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
     load: isOverloaded(world),
     raid: listRaidDisks(world).some((disk) => getRaidState(world, disk) !== 'Ok'),
   };
-  return (Object.keys(found) as RiskReason[]).filter((reason) => found[reason]);
+  return (Object.keys(found) as RiskReason[]).filter(
+    (reason) => found[reason] && !world.year?.acceptedRisks?.includes(reason),
+  );
 }
 
 /** A risk as it is shown, which distinguishes a missing NLB host from a missing standby node. */

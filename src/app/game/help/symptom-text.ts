@@ -6,6 +6,8 @@ import type { ExplainedRisk, Symptom } from '#session';
 
 /** Says what one more failure would do, and why if the level shows its causes. */
 export function describeRisk(world: World, risk: ExplainedRisk): string {
+  if (risk.kind === 'part' && risk.unpoweredSupply !== undefined)
+    return t('room:risks.long.unpoweredSupply', { part: formatPortLabel(risk.unpoweredSupply, translate) });
   if (risk.kind !== 'redundancy') return t(`room:risks.long.${risk.kind}`, { name: risk.name });
   if (risk.cause !== undefined) return describeProblem({ kind: 'weakness', ...risk.cause }, translate);
   const services = listScoredServices(world).map(({ name }) => name);
