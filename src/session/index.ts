@@ -242,6 +242,15 @@ export {
   type Workspace,
 } from './workspace.ts';
 export { buildYear } from './year/build-year.ts';
+export {
+  findExposureEnd,
+  type Gap,
+  isBrief,
+  isHarmless,
+  listNodeAbsences,
+  listPossibleHarm,
+  wasLeftUnplugged,
+} from './year/exposure.ts';
 export { carelessOperators, type Operator, scriptedOperator } from './year/operators.ts';
 export { createOriginFinder, type OutageOrigin } from './year/outage-origins.ts';
 export { playYear } from './year/play-year.ts';

@@ -1,12 +1,16 @@
-import { type IncidentStatus, listBudgetEntries, listYearIncidents, type World } from '#domain';
+import { type IncidentStatus, listYearIncidents, type World } from '#domain';
 import { findPart, findRaidDiskOfBay, getBayOfPart } from '#domain/selectors';
 import { t } from '#i18n';
-import type { StoryItem } from '#session';
+import {
+  findExposureEnd,
+  isBrief,
+  isHarmless,
+  listPossibleHarm,
+  type StoryItem,
+  wasLeftUnplugged,
+} from '#session';
 import { formatSpan } from '../game/span-text.ts';
 import { formatDay } from './year-text.ts';
-
-/** The customer takes a shorter outage for an ordinary failover. */
-export const NOTICED_MINUTES = 5;
 
 interface Consequence {
   readonly text: string;
@@ -15,6 +19,13 @@ interface Consequence {
 
 export const wasPresentAt = ({ at, isOpen, repairedAt }: IncidentStatus, time: number): boolean =>
   at <= time && (isOpen || time < (repairedAt ?? at));
+
+/** Whether an incident and its effects were over before another began, and neither cost anybody their access. */
+const wasRepairedInTime = (world: World, first: IncidentStatus, second: IncidentStatus): boolean =>
+  findExposureEnd(world, first) <= second.at && isHarmless(world, first) && isHarmless(world, second);
+
+const wasCordLeftOut = (world: World, incident: IncidentStatus, time: number): boolean =>
+  findPart(world, incident.hit)?.kind === 'supply' && wasLeftUnplugged(world, incident, time);
 
 /** Returns the LUN of a drive's RAID set, or undefined for any other fault. */
 function findLun(world: World, { hit }: IncidentStatus): number | undefined {
@@ -37,12 +48,7 @@ function findDriveConsequence(world: World, incident: IncidentStatus, lun: numbe
       findLun(world, one) === lun,
   );
   // A planned second failure credits the repair itself.
-  if (
-    next === undefined ||
-    next.follows !== undefined ||
-    next.outageAt !== null ||
-    wasPresentAt(incident, next.at)
-  )
+  if (next === undefined || next.follows !== undefined || !wasRepairedInTime(world, incident, next))
     return undefined;
   return { text: t('year:story.replacedInTime', { day: formatDay(next.at) }), isHarmful: false };
 }
@@ -57,22 +63,37 @@ function describePowerLoss(world: World, from: number, to: number): string {
   return devices.size === 0 ? '' : t('year:story.lostPower', { devices: [...devices].join(', ') });
 }
 
+/** Says how a planned second failure met the first. */
+function describeSequence(
+  world: World,
+  first: IncidentStatus,
+  second: IncidentStatus,
+  { entries }: StoryItem,
+): string {
+  const values = { day: formatDay(first.at) };
+  if (wasRepairedInTime(world, first, second)) return t('year:story.repairedInTime', values);
+  if (wasCordLeftOut(world, first, second.at)) return t('year:story.cordLeftOut', values);
+  return wasPresentAt(first, second.at) && !isBrief(entries) ? t('year:story.doubleFailure', values) : '';
+}
+
+function judgeCoverage(world: World, incident: IncidentStatus, { entries }: StoryItem) {
+  const harm = listPossibleHarm(world, incident);
+  if (harm.length === 0) return 'bridged';
+  // The ledger does not say what this failure contributed to an outage that had another cause.
+  if (entries.length === 0) return 'lasted';
+  if (isBrief(harm)) return 'shortened';
+  return 'notBridged';
+}
+
 /** Says what a timely repair or the design's redundancy saved, or that a failure met an unrepaired one. */
-export function describeRedundancy(world: World, incident: IncidentStatus, minutes: number): string {
+export function describeRedundancy(world: World, incident: IncidentStatus, item: StoryItem): string {
   const { source, follows, at, repairedAt } = incident;
   const first = listYearIncidents(world).find(({ id }) => id === follows);
-  const isAbsorbed = minutes < NOTICED_MINUTES;
-  if (first !== undefined && wasPresentAt(first, at) && !isAbsorbed)
-    return t('year:story.doubleFailure', { day: formatDay(first.at) });
-  if (first !== undefined && !wasPresentAt(first, at) && isAbsorbed)
-    return t('year:story.repairedInTime', { day: formatDay(first.at) });
+  if (first !== undefined) return describeSequence(world, first, incident, item);
   if (repairedAt === null || !['power', 'site', 'vendor'].includes(source)) return '';
-  const lostMinutes = listBudgetEntries(world)
-    .filter(({ from, to }) => to > at && from < repairedAt)
-    .reduce((sum, { fullMinutes }) => sum + fullMinutes, 0);
-  const result = lostMinutes === 0 ? 'bridged' : lostMinutes < NOTICED_MINUTES ? 'shortened' : 'notBridged';
+  const result = judgeCoverage(world, incident, item);
   const summary = t(`year:story.${result}`, { span: formatSpan(repairedAt - at) });
-  if (source !== 'power' || lostMinutes === 0) return summary;
+  if (source !== 'power' || result === 'bridged') return summary;
   return `${summary} ${describePowerLoss(world, at, repairedAt)}`.trim();
 }
 
@@ -85,8 +106,15 @@ export function findConsequence(
   if (incident.isSuperseded) return undefined;
   const lun = findLun(world, incident);
   if (lun !== undefined) return findDriveConsequence(world, incident, lun);
-  const outage = story.find(
-    ({ minutes, at }) => minutes >= NOTICED_MINUTES && at > incident.at && wasPresentAt(incident, at),
-  );
+  const starts = story.flatMap(({ id, entries }) => {
+    const [first] = entries;
+    return first === undefined || id === incident.id || first.from <= incident.at
+      ? []
+      : { at: first.from, entries };
+  });
+  const unplugged = starts.find(({ at }) => wasCordLeftOut(world, incident, at));
+  if (unplugged !== undefined)
+    return { text: t('year:story.stillUnplugged', { day: formatDay(unplugged.at) }), isHarmful: true };
+  const outage = starts.find(({ at, entries }) => !isBrief(entries) && wasPresentAt(incident, at));
   return outage && { text: t('year:story.stillPresent', { day: formatDay(outage.at) }), isHarmful: true };
 }

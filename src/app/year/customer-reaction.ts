@@ -2,7 +2,6 @@ import { getYearScores, listYearLapses, QUARTER_MS, type World, type YearLapse }
 import { t } from '#i18n';
 import { formatMinutes } from '../shell/design-scores-text.ts';
 import { getBudgetTone } from './budget-meter.tsx';
-import { NOTICED_MINUTES } from './consequences.ts';
 import type { StoryLine } from './story-text.ts';
 import { formatDay, getYearVerdict } from './year-text.ts';
 
@@ -17,9 +16,11 @@ const customer = (text: string): Remark => ({ speaker: 'customer', text });
 /** The customer asks about the longest outage, or else about a failure that caused none. */
 function listMemory(lines: readonly StoryLine[]): readonly Remark[] {
   const [worst] = lines.filter(({ minutes }) => minutes >= 1).toSorted((a, b) => b.minutes - a.minutes);
-  const line = worst ?? lines.findLast(({ isPlanned, minutes }) => !isPlanned && minutes === 0);
+  const line =
+    worst ??
+    lines.findLast(({ kind, isPlanned, harm }) => kind === 'incident' && !isPlanned && harm === 'none');
   if (line === undefined) return [customer(t('year:reaction.quiet'))];
-  const memory = worst === undefined ? 'survived' : worst.minutes >= NOTICED_MINUTES ? 'outage' : 'brief';
+  const memory = worst === undefined ? 'survived' : worst.harm === 'brief' ? 'brief' : 'outage';
   const values = { minutes: formatMinutes(Math.round(line.minutes)), day: formatDay(line.noticedAt) };
   return [
     customer(

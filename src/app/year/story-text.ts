@@ -16,14 +16,27 @@ import {
 import { gradeFaultDiagnosis } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { DAY_MS, hours } from '#kernel';
-import { createOriginFinder, listYearStory, type OutageOrigin, type StoryItem } from '#session';
+import {
+  createOriginFinder,
+  type Gap,
+  isBrief,
+  isHarmless,
+  listNodeAbsences,
+  listPossibleHarm,
+  listYearStory,
+  type OutageOrigin,
+  type StoryItem,
+} from '#session';
 import type { StatusTone } from '../shell/tone.tsx';
 import { describeRedundancy, findConsequence, wasPresentAt } from './consequences.ts';
 import { describeRepair, toProblem } from './repair-text.ts';
 import { formatDay, formatIncident } from './year-text.ts';
 
 /** A story item as the timeline shows it. */
-export interface StoryLine extends Pick<StoryItem, 'id' | 'kind' | 'at' | 'minutes'> {
+export interface StoryLine extends Pick<StoryItem, 'id' | 'at' | 'minutes'> {
+  readonly kind: StoryItem['kind'] | 'nodeAbsence';
+  /** What users can have noticed of it. A class's timeline, which has no ledger, omits it. */
+  readonly harm?: 'none' | 'brief' | 'long';
   /** The start of its downtime, which can be long after a latent fault. Without downtime, this is `at`. */
   readonly noticedAt: number;
   readonly title: string;
@@ -52,10 +65,12 @@ function describeDecision(world: World, incident: IncidentStatus): string {
   return t(`year:story.${proposalSpecs[proposal].isGood ? 'afterRefusal' : 'afterApproval'}`, values);
 }
 
-function describeIncident(world: World, incident: IncidentStatus, minutes: number): Description {
+function describeIncident(world: World, incident: IncidentStatus, item: StoryItem): Description {
   const { isOpen, isSuperseded, proposal, source, at, repairedAt, outageAt } = incident;
   const isLate = isRepairLate(world, incident);
   const isAvoidable = proposal !== null || (source === 'software' && (repairedAt ?? at) - at > 2 * DAY_MS);
+  const isNeglected = isOpen || isSuperseded || isLate || isAvoidable;
+  const quietTone = isHarmless(world, incident) ? 'good' : 'neutral';
   return {
     title: formatIncident(incident),
     notes: [
@@ -63,7 +78,7 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
       outageAt !== null && outageAt - at >= DAY_MS
         ? t('year:story.latent', { day: formatDay(outageAt) })
         : '',
-      describeRedundancy(world, incident, minutes),
+      describeRedundancy(world, incident, item),
       isOpen ? `${t('year:story.notRepaired')} ${describeRepair(world, toProblem(incident))}` : '',
       isSuperseded ? t('year:story.warningIgnored') : '',
       isLate && repairedAt !== null
@@ -71,7 +86,7 @@ function describeIncident(world: World, incident: IncidentStatus, minutes: numbe
         : '',
       describeDiagnosis(world, incident),
     ],
-    tone: minutes > 0 ? 'alarm' : isOpen || isSuperseded || isLate || isAvoidable ? 'warning' : 'good',
+    tone: item.minutes > 0 ? 'alarm' : isNeglected ? 'warning' : quietTone,
     isPlanned: source === 'change',
   };
 }
@@ -136,7 +151,7 @@ function explainFullLogDrive(world: World, { at }: StoryItem): readonly string[]
 const changeTones = { open: 'neutral', done: 'good', missed: 'alarm' } as const;
 
 function describe(world: World, item: StoryItem, isOver: boolean): Description {
-  if (item.kind === 'incident') return describeIncident(world, item.incident, item.minutes);
+  if (item.kind === 'incident') return describeIncident(world, item.incident, item);
   if (item.kind === 'proposal') return describeProposal(item.proposal, isOver);
   if (item.kind === 'ownWork')
     return { title: nameOwnWork(world, item), notes: [], tone: 'neutral', isPlanned: true };
@@ -167,14 +182,37 @@ function describeOrigin({ trigger, blocker }: OutageOrigin): readonly string[] {
 const isKnown = ({ source, isOpen, outageAt, isExplained }: IncidentStatus): boolean =>
   source === 'hardware' || source === 'change' || !isOpen || outageAt !== null || isExplained;
 
+const rateHarm = (entries: StoryItem['entries']): NonNullable<StoryLine['harm']> =>
+  entries.length === 0 ? 'none' : isBrief(entries) ? 'brief' : 'long';
+
+/** A shorter absence is part of a restart or a repair. */
+function describeAbsence({ now }: World, { name: node, from: at, to }: Gap): readonly StoryLine[] {
+  const count = Math.floor((Math.min(to, now) - at) / DAY_MS);
+  if (count < 1) return [];
+  return [
+    {
+      id: `absence:${node}:${at}`,
+      kind: 'nodeAbsence',
+      at,
+      noticedAt: at,
+      minutes: 0,
+      harm: 'none',
+      title: t('year:story.absence.title', { node }),
+      notes: [t(`year:story.absence.${to > now ? 'open' : 'ended'}`, { count })],
+      tone: 'warning',
+      isPlanned: false,
+    },
+  ];
+}
+
 /** Describes the year so far. A latent fault appears only when it has shown itself, or when the year is over. */
 export function listStoryLines(world: World): readonly StoryLine[] {
   const isOver = world.goal.outcome !== 'running';
   const story = listYearStory(world);
   const findOrigin = createOriginFinder(world);
-  return story
+  const lines = story
     .filter((item) => isOver || item.kind !== 'incident' || isKnown(item.incident))
-    .map((item) => {
+    .map((item): StoryLine => {
       const { notes, ...description } = describe(world, item, isOver);
       const origins = item.kind === 'proposal' ? [] : describeOrigin(findOrigin(item.entries));
       const consequence = item.kind === 'incident' ? findConsequence(world, item.incident, story) : undefined;
@@ -184,9 +222,12 @@ export function listStoryLines(world: World): readonly StoryLine[] {
         at: item.at,
         noticedAt: item.entries[0]?.from ?? item.at,
         minutes: item.minutes,
+        harm: rateHarm(item.kind === 'incident' ? listPossibleHarm(world, item.incident) : item.entries),
         ...description,
-        ...(consequence?.isHarmful && description.tone === 'good' && { tone: 'warning' as const }),
+        ...(consequence?.isHarmful && description.tone !== 'alarm' && { tone: 'warning' as const }),
         notes: [...origins, ...notes, consequence?.text ?? ''].filter(Boolean),
       };
     });
+  const absences = listNodeAbsences(world).flatMap((gap) => describeAbsence(world, gap));
+  return [...lines, ...absences].toSorted((a, b) => a.at - b.at);
 }

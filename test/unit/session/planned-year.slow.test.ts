@@ -70,7 +70,8 @@ it.each(['supply', 'networkCard'] as const)(
     const careful = playYear(start(plan), scriptedOperator, QUARTER_MS);
     const careless = playYear(start(plan), carelessOperators['no-spares'], QUARTER_MS);
     expect(getDowntime(careful)).toBeLessThan(5);
-    expect(getNotes(careful)).toContain('in time');
+    // A failed adapter of the active node costs a failover, however soon the other was replaced (F6).
+    expect(getNotes(careful).includes('in time')).toBe(kind === 'supply');
     expect(getDowntime(careless)).toBeGreaterThan(30);
     expect(getNotes(careless)).toContain('no redundancy was left');
   },
