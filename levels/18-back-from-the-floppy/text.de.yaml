@@ -77,7 +77,7 @@ objectives:
           Die Wiederherstellung dauert etwa 45 Minuten. Danach startet der Server neu und tritt dem Cluster
           automatisch bei.
   policy:
-    title: Failback für EVS1 wieder zulassen
+    title: Mit zugelassenem Failback für EVS1 abschließen
     hints:
       - Welche Einstellung haben Sie für die Reparatur vorübergehend geändert?
       - >-

@@ -63,7 +63,7 @@ objectives:
           Wait about 45 minutes for the restore to finish. The server restarts and rejoins the cluster
           automatically.
   policy:
-    title: Re-enable failback for EVS1
+    title: Finish with failback allowed for EVS1
     hints:
       - Which setting did you change temporarily for the repair?
       - In Cluster Administrator, open the EVS1 properties and select the “Failback” tab.

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { minutes, ms } from '#kernel';
-import { createSession } from '#session';
+import { createSession, runScript } from '#session';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
 import { startYear } from '../../support/years.ts';
@@ -38,4 +38,17 @@ test("a year's address plan follows the language", async () => {
     labels.push(getLocalizedLevelText(level, i18n.language)?.plan[1]?.label);
   }
   expect(labels).toEqual(['Domäne', 'Domain']);
+});
+
+test('an objective that is met without a change does not ask to do something again', () => {
+  const level = loadLevel('18-back-from-the-floppy');
+  if (!level.ok) throw new Error('the level cannot be loaded');
+  const session = createSession({ level: level.value, seed: 1 });
+  const steps = level.value.reference.filter(({ command }) => command.type !== 'setGroupProperties');
+  runScript(session, steps, level.value.setup.deadlineMs);
+  expect(session.frame().world.goal.objectives.find(({ id }) => id === 'policy')?.metAt).not.toBeNull();
+  for (const language of ['en', 'de'])
+    expect(getLocalizedLevelText(level.value, language)?.objectives.policy?.title).not.toMatch(
+      /re-enable|again|wieder|erneut/i,
+    );
 });
