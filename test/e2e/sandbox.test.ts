@@ -22,7 +22,8 @@ import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-pag
 const DESIGN = '#/sandbox/active-passive';
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 const repairButton = (page: Page) => button(page, 'Repair: Power loss: NODE1');
-const waitForNoFaults = (page: Page) => page.getByText('No faults are active.').waitFor();
+const waitForNoFaults = (page: Page) =>
+  page.getByText(/^No faults are active|^No fault is left to repair/).waitFor();
 
 async function injectPowerLoss(page: Page): Promise<void> {
   const fault = page.getByLabel('Fault', { exact: true });

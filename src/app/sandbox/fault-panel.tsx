@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { describeReason } from '#content';
 import type { CommandResult, World } from '#domain';
+import { countAllAffectedUsers } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { type ActiveFault, listActiveFaults } from '#session';
@@ -12,6 +13,7 @@ import { getSelectionStore } from '../game/selection.ts';
 import { usePaceStatus, useThrottledWorld } from '../game/use-frame.ts';
 import { useStore } from '../platform/store/external-store.ts';
 import { showNotice } from '../play/messages/notices.ts';
+import { CodeText } from '../shell/code-text.tsx';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { SelectField } from '../shell/controls/field.tsx';
 import { Form } from '../shell/controls/form.tsx';
@@ -22,7 +24,7 @@ import { useFaultScope } from './fault-scope.tsx';
 import { injectFaults, submitFaultRepair } from './faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
-import { findManualRepair, getRepairResult } from './faults/repair-results.ts';
+import { findManualRepair, getRepairResult, listRemainingSteps } from './faults/repair-results.ts';
 
 /** Injects faults on the selected object, and lists the active faults for repair. */
 export function FaultPanel({ game }: { readonly game: Game }) {
@@ -30,6 +32,9 @@ export function FaultPanel({ game }: { readonly game: Game }) {
   const world = useLastChangedWorld(game.session);
   const isPaused = usePaceStatus(game.pacer).reason === 'paused';
   const active = useMemo(() => listActiveFaults(world), [world]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes with the language of the steps
+  const steps = useMemo(() => listRemainingSteps(world), [world, t]);
+  const affected = countAllAffectedUsers(world);
   const heading = useRef<HTMLHeadingElement>(null);
   const repair = (fault: ActiveFault) => {
     // The button is about to disappear, so keep the keyboard focus in the panel.
@@ -48,7 +53,11 @@ export function FaultPanel({ game }: { readonly game: Game }) {
         {t('faults.active')}
       </h3>
       {active.length === 0 ? (
-        <p className="side-quiet">{t('faults.noneActive')}</p>
+        <p className="side-quiet">
+          {affected > 0
+            ? t('faults.usersAffected', { count: affected })
+            : t(steps.length > 0 ? 'faults.stepsRemain' : 'faults.noneActive')}
+        </p>
       ) : (
         <ul className="sandbox-list" aria-labelledby="sandbox-active">
           {active
@@ -76,6 +85,22 @@ export function FaultPanel({ game }: { readonly game: Game }) {
             ))}
         </ul>
       )}
+      {steps.length > 0 && (
+        <>
+          <h3 className="app-eyebrow" id="sandbox-remaining">
+            {t('faults.remaining')}
+          </h3>
+          <ul className="sandbox-list" aria-labelledby="sandbox-remaining">
+            {steps.map((step) => (
+              <li key={step}>
+                <span>
+                  <CodeText text={step} />
+                </span>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
     </section>
   );
 }
@@ -83,9 +108,9 @@ export function FaultPanel({ game }: { readonly game: Game }) {
 /** Returns the current world, ignoring frames in which only the clock has advanced. */
 function useLastChangedWorld(session: Session): World {
   const world = useThrottledWorld(session);
-  const { entities, charts, surroundings, cluster, nlb, directory } = world;
+  const { entities, charts, surroundings, cluster, nlb, directory, ledger } = world;
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are the parts that faults depend on
-  return useMemo(() => world, [entities, charts, surroundings, cluster, nlb, directory]);
+  return useMemo(() => world, [entities, charts, surroundings, cluster, nlb, directory, ledger]);
 }
 
 function report(result: CommandResult, successText: string): void {

@@ -16,9 +16,11 @@ import { explainRepair, toProblem } from './repair-text.ts';
 import { formatIncident } from './year-text.ts';
 
 function listDiskSteps(world: World): readonly string[] {
-  return listRaidDisks(world).flatMap((disk) => {
+  const failed = listRaidDisks(world).filter((disk) => getRaidState(world, disk) === 'Failed');
+  return rows(world, 'disk').flatMap((disk) => {
     const lun = disk.number;
-    if (getRaidState(world, disk) === 'Failed') return t('year:recovery.raidFailed', { lun });
+    if (failed.some(({ id }) => id === disk.id)) return t('year:recovery.raidFailed', { lun });
+    if (disk.broken) return [];
     const resources = rows(world, 'resource').filter(({ parameters }) => parameters.disk === disk.id);
     const [first] = resources;
     if (first === undefined) return [];
@@ -47,11 +49,13 @@ export function listRecoverySteps(world: World): readonly string[] {
   if (disks.length > 0) return disks;
   const restores = listRestoreSteps(world);
   // A year's event list is long, so it is searched only if data is missing.
-  return restores.length > 0 && world.events.some(({ type }) => type === 'raid.failed') ? restores : [];
+  const hasLostSet = () =>
+    world.events.some(({ type }) => type === 'raid.failed' || type === 'array.raidFailed');
+  return restores.length > 0 && hasLostSet() ? restores : [];
 }
 
 /** Lists the damage that faults have done, which remains after they are repaired. */
-function listDamageFindings(world: World): readonly string[] {
+export function listDamageFindings(world: World): readonly string[] {
   const recovery = listRecoverySteps(world);
   // Nothing above a failed RAID set can be started until it has been recovered.
   const others = recovery.length > 0 ? [] : (['logDriveFull', 'groupStopped', 'storeDismounted'] as const);

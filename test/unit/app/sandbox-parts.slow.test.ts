@@ -1,13 +1,17 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { compileParsedLevel, editYaml, findSilverAndBronzeRuns, validateLevel } from '#authoring';
 import type { Command, FaultKind } from '#domain';
-import { getRaidState, isDeviceOn, listRaidDisks } from '#domain/selectors';
+import { countAllAffectedUsers, getRaidState, isDeviceOn, listRaidDisks } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { minutes, ms } from '#kernel';
 import { createSession, listActiveFaults, type Session } from '#session';
 import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { listFaultOffers, listPartFaults } from '../../../src/app/sandbox/faults/fault-offers.ts';
-import { findManualRepair, getRepairResult } from '../../../src/app/sandbox/faults/repair-results.ts';
+import {
+  findManualRepair,
+  getRepairResult,
+  listRemainingSteps,
+} from '../../../src/app/sandbox/faults/repair-results.ts';
 import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import {
@@ -86,6 +90,59 @@ describe('part faults in the sandbox', () => {
     ]);
     expect(getRepairResult(worldOf(session), fault)).toBe('raidStillFailed');
   });
+});
+
+it('lists the remaining steps after a destroyed RAID set until each is done', () => {
+  const session = createTemplateSession('backups');
+  const listSteps = () => listRemainingSteps(worldOf(session));
+  const follow = (step: RegExp, ...commands: readonly Command[]) => {
+    expect(listSteps()[0]).toMatch(step);
+    for (const command of commands) {
+      expect(session.submit(command), command.type).toMatchObject({ ok: true });
+      wait(session, minutes(120));
+    }
+  };
+  injectFaults(session, [{ fault: 'raidFailure', target: { kind: 'disk', letter: 'S' } }]);
+  wait(session, minutes(10));
+  submitFaultRepair(session, getFault(session));
+  const disk = { node: 'NODE1', disk: 2 };
+  follow(
+    /is empty/,
+    { type: 'initialiseDisk', ...disk },
+    { type: 'formatVolume', ...disk, fileSystem: 'NTFS', label: '', letter: 'S' },
+  );
+  const [, signature = ''] = /dumpcfg -s(\w+)/.exec(listSteps().join()) ?? [];
+  follow(/signature/, { type: 'writeDiskSignature', ...disk, signature });
+  follow(/Bring the group online/, { type: 'onlineGroup', group: 'EVS1' });
+  for (const name of ['Mailbox Store', 'Public Folder Store']) {
+    const store = {
+      node: 'NODE1',
+      server: 'EVS1',
+      storageGroup: 'First Storage Group',
+      store: `${name} (EVS1)`,
+    };
+    follow(
+      new RegExp(`^${name}`),
+      { type: 'setStoreProperties', ...store, canBeOverwritten: true },
+      {
+        type: 'restoreStore',
+        ...store,
+        folder: 'S:\\Restore',
+        lastRestoreSet: true,
+        mountAfterRestore: true,
+      },
+    );
+  }
+  expect([listSteps(), countAllAffectedUsers(worldOf(session))]).toEqual([[], 0]);
+});
+
+it('lists a group that has stayed failed after its fault was repaired', () => {
+  const session = template.fork(ms(0));
+  injectFaults(session, [{ fault: 'disk', target: { kind: 'disk', letter: 'S' } }]);
+  wait(session, minutes(20));
+  submitFaultRepair(session, getFault(session));
+  wait(session, minutes(5));
+  expect(listRemainingSteps(worldOf(session))).toEqual([expect.stringContaining('EVS1')]);
 });
 
 describe('a lab from a part fault', () => {

@@ -5,7 +5,16 @@ import {
   type ManualRepair,
   type World,
 } from '#domain';
-import { findPart, getBayOfPart, getPartState, getRaidState, listRaidDisks } from '#domain/selectors';
+import {
+  findPart,
+  getBayOfPart,
+  getPartState,
+  getRaidState,
+  listNeglectedServices,
+  listRaidDisks,
+} from '#domain/selectors';
+import { listActiveFaults } from '#session';
+import { listDamageFindings, listRecoverySteps } from '../../year/findings.ts';
 
 /** Returns the work that the user must carry out to remove the fault, or undefined if the panel can repair it. */
 export function findManualRepair(
@@ -30,3 +39,9 @@ export function getRepairResult(world: World, { fault, target }: FaultOnTarget) 
     );
   return isSetDown ? 'raidStillFailed' : (faultSpecs[fault].repairResult ?? 'repaired');
 }
+
+/** Lists the work that repairs have left: the recovery of a lost LUN, or else whatever still keeps users down. */
+export const listRemainingSteps = (world: World): readonly string[] =>
+  listNeglectedServices(world).length > 0 && listActiveFaults(world).length === 0
+    ? listDamageFindings(world)
+    : listRecoverySteps(world);
