@@ -55,6 +55,8 @@ export { resourceTypeTextKeys } from './resource-type-text.ts';
 export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
 export {
+  type CurrentEventKey,
+  explainCurrentEvent,
   explainWindowsEvent,
   findWindowsEventFactId,
   listEventsInReferenceEntry,

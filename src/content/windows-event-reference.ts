@@ -1,5 +1,5 @@
 import type { WindowsEventSourceAndId } from '#domain/selectors';
-import type { Translate } from '#i18n';
+import type { Resources, Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
 /** The fact ID of an entry in the Windows event reference. */
@@ -207,11 +207,56 @@ export function listReferencedEvents(): readonly ReferencedEvent[] {
     .toSorted((a, b) => a.eventId - b.eventId);
 }
 
-/** Returns a localized explanation of an event and its causes, or an empty string if there is none. */
-export function explainWindowsEvent(source: string, eventId: number, translate: Translate): string {
-  const key = `${source} ${eventId}`;
-  return complete && isKnown(key) ? translate(`event-reference:meaning.${key}`, {}) : '';
+type Causes = Resources['event-reference']['cause'];
+
+/** The error codes that have their own meaning in an event. Any other is explained by its Windows message. */
+const causeCodes: Readonly<Record<string, readonly number[]>> = {
+  'Service Control Manager 7000': [5, 1069, 1314],
+  'Service Control Manager 7038': [1326, 1331, 1385, 1909],
+  'ClusSvc 1009': [5, 5086],
+  'ClusSvc 1057': [2, 1009],
+  'ClusSvc 1070': [1398, 1726],
+  'ClusSvc 1073': [5028, 5892],
+  'ClusSvc 1193': [5, 8557],
+  'ClusSvc 1196': [9002, 9005],
+  'ClusSvc 1207': [1331, 1355, 2224, 8240],
+  'FailoverClustering 1564': [5, 53],
+} satisfies Record<keyof Causes, readonly number[]>;
+
+export type CurrentEventKey = keyof Resources['event-reference']['current'];
+
+function explainStatus(key: string, code: number, translate: Translate): string {
+  const textKey = causeCodes[key]?.includes(code)
+    ? `event-reference:cause.${key}.${code}`
+    : `consoles-prompt:line.error.e${code}`;
+  return translate('event-reference:error', { code, text: translate(textKey, {}) });
 }
+
+const explainEveryCause = (key: string, translate: Translate): readonly string[] =>
+  (causeCodes[key] ?? []).map((code) => explainStatus(key, code, translate));
+
+/**
+ * Explains an event and the error code that it reports. Without a code, as in a reference, it explains each code that
+ * has its own meaning. Returns an empty string for an unknown event.
+ */
+export function explainWindowsEvent(
+  {
+    source,
+    eventId,
+    status,
+  }: { readonly source: string; readonly eventId: number; readonly status?: number },
+  translate: Translate,
+): string {
+  const key = `${source} ${eventId}`;
+  if (!complete || !isKnown(key)) return '';
+  const errors =
+    status === undefined ? explainEveryCause(key, translate) : [explainStatus(key, status, translate)];
+  return [translate(`event-reference:meaning.${key}`, {}), ...errors].join(' ');
+}
+
+/** Explains an event that is new on current servers, or that has a different ID or meaning there. */
+export const explainCurrentEvent = (key: CurrentEventKey, translate: Translate): string =>
+  [translate(`event-reference:current.${key}.meaning`, {}), ...explainEveryCause(key, translate)].join(' ');
 
 function isKnown(key: string): key is WindowsEventSourceAndId {
   return Object.hasOwn(referenceIds, key);

@@ -1,5 +1,6 @@
 export { listProgramCalls } from './command-line.ts';
 export { commandShell } from './command-shell.ts';
+export { jetErrors } from './databases/jet-errors.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export { checkWritable, writeUserFile } from './files/file-access.ts';
 export { toScriptFiles } from './files/level-scripts.ts';

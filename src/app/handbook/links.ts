@@ -1,4 +1,5 @@
 import type { HelpTopicRef } from '#consoles';
+import type { CurrentEventKey } from '#content';
 import type { WindowsEventSourceAndId } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import { handbookPages, type PageId } from './pages.ts';
@@ -185,6 +186,35 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   ],
   'before-exchange': ['Exchange Server Setup 1000'],
 };
+
+const pageByCurrentEvent: Readonly<Record<CurrentEventKey, PageId>> = {
+  'e1iexpress 27': 'events',
+  'e1iexpress 32': 'events',
+  'Kernel-Power 41': 'events',
+  'FailoverClustering 1061': 'dynamic-quorum',
+  'FailoverClustering 1137': 'drain',
+  'FailoverClustering 1177': 'dynamic-quorum',
+  'FailoverClustering 1230': 'events',
+  'FailoverClustering 1561': 'forced-quorum',
+  'FailoverClustering 1564': 'witnesses',
+  'FailoverClustering 1573': 'witnesses',
+  'FailoverClustering 1650': 'quarantine',
+  'FailoverClustering 1652': 'dynamic-quorum',
+  'FailoverClustering 1653': 'dynamic-quorum',
+  'FailoverClustering 1658': 'witnesses',
+  'FailoverClustering 1659': 'witnesses',
+  'FailoverClustering 1672': 'quarantine',
+  'FailoverClustering 1676': 'quarantine',
+  'FailoverClustering 1677': 'drain',
+  'Security-Auditing 4624': 'events',
+  'Security-Auditing 4634': 'events',
+  'FailoverClustering 4870': 'quarantine',
+  'FailoverClustering 5398': 'forced-quorum',
+};
+
+/** Returns the events of current servers that a page explains. */
+export const listCurrentEventsForPage = (page: PageId): readonly CurrentEventKey[] =>
+  (Object.keys(pageByCurrentEvent) as CurrentEventKey[]).filter((key) => pageByCurrentEvent[key] === page);
 
 /** Returns the Windows events that link to a page, each as its source and event ID. */
 export const listWindowsEventsForPage = (page: PageId): readonly string[] => eventsByPage[page] ?? [];

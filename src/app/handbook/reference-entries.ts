@@ -1,7 +1,12 @@
-import { listProgramDescriptions, windowsErrorCodes } from '#consoles';
-import { describeWindowsEvent, explainWindowsEvent, listReferencedEvents } from '#content';
+import { jetErrors, listProgramDescriptions, windowsErrorCodes } from '#consoles';
+import {
+  describeWindowsEvent,
+  explainCurrentEvent,
+  explainWindowsEvent,
+  listReferencedEvents,
+} from '#content';
 import type { Resources, Translate } from '#i18n';
-import { getPageForHelpTopic } from './links.ts';
+import { getPageForHelpTopic, listCurrentEventsForPage } from './links.ts';
 import type { PageId } from './pages.ts';
 
 /** An event, command or error code that a page explains. Entries are generated from the simulator's lists. */
@@ -16,17 +21,52 @@ export interface ReferenceEntry {
 
 /** Returns the events that link to a page, each with its meaning and the recommended action. */
 export function listEventEntries(page: PageId, translate: Translate): readonly ReferenceEntry[] {
-  return listReferencedEvents()
+  const current = listCurrentEventsForPage(page).map((key) => ({
+    names: [key.slice(key.lastIndexOf(' ') + 1), key],
+    heading: `${key}: ${translate(`event-reference:current.${key}.title`, {})}`,
+    text: explainCurrentEvent(key, translate),
+  }));
+  const entries = listReferencedEvents()
     .filter(({ key }) => getPageForHelpTopic({ kind: 'event', id: key }) === page)
     .map(({ key, source, eventId }) => {
       const { title = '', advice = '' } =
         describeWindowsEvent({ source, eventId, params: {} }, translate) ?? {};
-      const meaning = explainWindowsEvent(source, eventId, translate);
+      const meaning = explainWindowsEvent({ source, eventId }, translate);
       return { names: [String(eventId), key], heading: `${key}: ${title}`, text: `${meaning} ${advice}` };
     });
+  return [...entries, ...current];
 }
 
-/** Returns the commands or error codes of a reference page. Other pages have none. */
+/** The codes that events and programs show only in hexadecimal. */
+const hresults: Readonly<Record<keyof Resources['event-reference']['hresult'], true>> = {
+  '0x80004005': true,
+  '0x80040a02': true,
+  '0x8007000e': true,
+  '0x801f0010': true,
+  '0x801f0013': true,
+  '0xc000013a': true,
+};
+
+/** The database errors that are not explained on the page about repairs. */
+const pageByDatabaseError: Readonly<Record<string, PageId>> = {
+  DatabaseDirtyShutdown: 'transaction-logs',
+  DiskFull: 'log-drive',
+  LogWriteFail: 'log-drive',
+  MissingLogFile: 'store-restore',
+  RequiredLogFilesMissing: 'store-restore',
+  SoftRecoveryOnBackupDatabase: 'store-restore',
+} satisfies Partial<Record<keyof typeof jetErrors, PageId>>;
+
+const listDatabaseErrors = (page: PageId, translate: Translate): readonly ReferenceEntry[] =>
+  Object.entries(jetErrors)
+    .filter(([name]) => (pageByDatabaseError[name] ?? 'database-repair') === page)
+    .map(([name, code]) => ({
+      names: [String(code), `JET_err${name}`],
+      heading: `${code} (JET_err${name})`,
+      text: translate(`event-reference:database.${name}`, {}),
+    }));
+
+/** Returns the commands or error codes that a page explains. */
 export function listReferenceEntries(page: PageId, translate: Translate): readonly ReferenceEntry[] {
   const hasMessage = (key: string) => translate(key, { defaultValue: '' }) !== '';
   if (page === 'commands')
@@ -36,8 +76,8 @@ export function listReferenceEntries(page: PageId, translate: Translate): readon
       text: translate(summary, {}),
       ...(syntax.length === 0 ? {} : { syntax: syntax.map((key) => translate(key, {})).join('\n\n') }),
     }));
-  if (page !== 'error-codes') return [];
-  return windowsErrorCodes.map((code) => {
+  if (page !== 'error-codes') return listDatabaseErrors(page, translate);
+  const windowsErrors = windowsErrorCodes.map((code) => {
     const hex = code.toString(16);
     return {
       names: [String(code), `0x${hex}`, `0x${hex.padStart(8, '0')}`, `0x8007${hex.padStart(4, '0')}`],
@@ -45,6 +85,12 @@ export function listReferenceEntries(page: PageId, translate: Translate): readon
       text: translate(`consoles-prompt:line.error.e${code}`, {}),
     };
   });
+  const others = Object.keys(hresults).map((code) => ({
+    names: [code],
+    heading: code,
+    text: translate(`event-reference:hresult.${code}`, {}),
+  }));
+  return [...windowsErrors, ...others];
 }
 
 const symptomGuides: Readonly<Record<keyof Resources['handbook']['symptoms'], true>> = {

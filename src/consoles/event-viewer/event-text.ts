@@ -15,8 +15,8 @@ export function getEventAdvice(event: Pick<WindowsEvent, 'source' | 'eventId' | 
 }
 
 /** Returns an explanation of the event and its causes. */
-export function getEventMeaning(event: Pick<WindowsEvent, 'source' | 'eventId'>): string {
-  return explainWindowsEvent(event.source, event.eventId, translate);
+export function getEventMeaning(event: Pick<WindowsEvent, 'source' | 'eventId' | 'status'>): string {
+  return explainWindowsEvent(event, translate);
 }
 
 /** Returns an event's short title, as listed in the event reference. */

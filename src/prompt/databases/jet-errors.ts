@@ -3,10 +3,13 @@ import type { PromptOutputAndExitCode, PromptOutputItem } from '../prompt-types.
 import { blankLine } from '../responses.ts';
 import { databaseLine } from './messages.ts';
 
-/** The errors of the Extensible Storage Engine (esent.h). The tools use them as exit codes. */
-const jetErrors = {
+/** The errors of the Extensible Storage Engine (esent.h) that the game shows. The tools use them as exit codes. */
+export const jetErrors = {
+  BadPageLink: -327,
+  LogWriteFail: -510,
   MissingLogFile: -528,
   RequiredLogFilesMissing: -543,
+  SoftRecoveryOnBackupDatabase: -544,
   DatabaseDirtyShutdown: -550,
   InvalidParameter: -1003,
   ReadVerifyFailure: -1018,

@@ -10,12 +10,12 @@ const entries = [...Object.values(windowsEventCatalog).flat(), ...routineEventDe
 describe('the event reference', () => {
   it('explains every event of the catalogue, and no other', () => {
     for (const { source, eventId } of entries)
-      expect(explainWindowsEvent(source, eventId, translateEnglish), `${source} ${eventId}`).not.toMatch(
+      expect(explainWindowsEvent({ source, eventId }, translateEnglish), `${source} ${eventId}`).not.toMatch(
         /^$|event-reference/,
       );
     const keys = new Set(entries.map(({ source, eventId }) => `${source} ${eventId}`));
     expect(Object.keys(en.meaning).sort()).toEqual([...keys].sort());
-    expect(explainWindowsEvent('ClusSvc', 9999, translateEnglish)).toBe('');
+    expect(explainWindowsEvent({ source: 'ClusSvc', eventId: 9999 }, translateEnglish)).toBe('');
   });
 
   it('finds the entry of an event and the events of an entry', () => {

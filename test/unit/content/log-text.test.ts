@@ -4,9 +4,9 @@ import { translateEnglish } from '#courseware/translate';
 import { windowsErrorCodes } from '#prompt';
 import { clusterLogCatalog } from '../../../src/domain/records/cluster-log-catalog.ts';
 import { failoverEvents } from '../../../src/domain/records/failover-events.ts';
-import { failureStatus, statusByFailureReason } from '../../../src/domain/records/failure-status.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import { readLocaleFile } from '../../support/locale-files.ts';
+import { listStatuses } from '../../support/log-statuses.ts';
 import { clusterRun, typeLine } from '../prompt/support.ts';
 
 const definitions = [
@@ -15,19 +15,7 @@ const definitions = [
   ...Object.values(clusterLogCatalog).flat(),
 ];
 
-/** Event data that reaches every branch of the status functions in the catalogs. */
-const samples = [...Object.keys(statusByFailureReason), 'other'].flatMap((reason) =>
-  ['logOnAsService', 'administrator', 'other'].flatMap((rights) => [
-    { reason, rights },
-    { reason, rights, causeStatus: failureStatus(reason) },
-  ]),
-);
-
-const loggedCodes = new Set(
-  definitions.flatMap(({ status }) =>
-    typeof status === 'function' ? samples.flatMap((data) => status(data as never) ?? []) : (status ?? []),
-  ),
-);
+const loggedCodes = new Set(definitions.flatMap(listStatuses));
 
 const listStrings = (tree: object): string[] =>
   Object.values(tree).flatMap((value) => (typeof value === 'string' ? value : listStrings(value)));
