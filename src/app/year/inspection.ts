@@ -4,9 +4,9 @@ import { findStock, rows } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import { explainRisks, listOpenRisks, type Session } from '#session';
 import { formatSpare } from '../play/rack-room/part-text.ts';
+import { describeRepair, toProblem } from '../play/recovery/repair-text.ts';
 import type { RiskLine } from '../play/room/risks/risk-list.tsx';
 import { toRiskLines } from '../play/room/risks/risk-text.ts';
-import { describeRepair, toProblem } from './repair-text.ts';
 import { formatIncident } from './year-text.ts';
 
 function listSpareLines(world: World): readonly RiskLine[] {

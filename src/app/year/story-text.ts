@@ -27,9 +27,9 @@ import {
   type OutageOrigin,
   type StoryItem,
 } from '#session';
+import { describeRepair, toProblem } from '../play/recovery/repair-text.ts';
 import type { StatusTone } from '../shell/tone.tsx';
 import { describeRedundancy, findConsequence, wasPresentAt } from './consequences.ts';
-import { describeRepair, toProblem } from './repair-text.ts';
 import { formatDay, formatIncident } from './year-text.ts';
 
 /** A story item as the timeline shows it. */

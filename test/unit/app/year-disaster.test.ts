@@ -4,8 +4,9 @@ import { countAllAffectedUsers } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { DAY_MS, hours, ms } from '#kernel';
 import { playYear, type Session, scriptedOperator } from '#session';
+import { listRecoverySteps } from '../../../src/app/play/recovery/recovery-steps.ts';
 import { listRemarks } from '../../../src/app/year/customer-reaction.ts';
-import { listFindings, listRecoverySteps } from '../../../src/app/year/findings.ts';
+import { listFindings } from '../../../src/app/year/findings.ts';
 import { listStoryLines } from '../../../src/app/year/story-text.ts';
 import { quietRules, startYear } from '../../support/years.ts';
 

@@ -14,7 +14,7 @@ import {
   listRaidDisks,
 } from '#domain/selectors';
 import { listActiveFaults } from '#session';
-import { listDamageFindings, listRecoverySteps } from '../../year/findings.ts';
+import { listDamageFindings, listRecoverySteps } from '../../play/recovery/recovery-steps.ts';
 
 /** Returns the work that the user must carry out to remove the fault, or undefined if the panel can repair it. */
 export function findManualRepair(

@@ -1,8 +1,8 @@
 import type { IncidentStatus, World } from '#domain';
 import { t } from '#i18n';
 import { type Problem, previewRepair } from '#session';
-import { describeDirections, describeTask } from '../play/coach/directions.ts';
-import { formatPartName } from '../play/rack-room/part-text.ts';
+import { describeDirections, describeTask } from '../coach/directions.ts';
+import { formatPartName } from '../rack-room/part-text.ts';
 
 export const toProblem = ({ source, faultKind, target, hit }: IncidentStatus): Problem => ({
   kind: 'fault',
