@@ -34,7 +34,8 @@ export function ReviewPage({ game, exit, panel, onRoom }: ReviewPageProps) {
   const { session, pacer } = game;
   const world = useThrottledWorld(session);
   const { quarter, rules, money } = getYear(world);
-  const lines = useMemo(() => listStoryLines(world), [world]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes with the language of the story
+  const lines = useMemo(() => listStoryLines(world), [world, t]);
   const from = (quarter - 2) * QUARTER_MS;
   useEffect(() => pacer.setPace('paused'), [pacer]);
   return (

@@ -1,7 +1,9 @@
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getYear, getYearScores, QUARTER_MS } from '#domain';
 import { hours } from '#kernel';
 import type { Game } from '../game/game.ts';
+import { findOutdatedMessages } from '../game/pager/outdated-messages.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { usePagerMessages } from '../play/room/use-pager-messages.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
@@ -14,7 +16,9 @@ export function YearGoal({ game, onReview }: { readonly game: Game; readonly onR
   const { session } = game;
   const world = useThrottledWorld(session);
   const { quarter, isInReview } = getYear(world);
-  const latest = usePagerMessages(world, session).at(-1);
+  const messages = usePagerMessages(world, session);
+  const outdated = useMemo(() => findOutdatedMessages(messages, world), [messages, world]);
+  const latest = messages.findLast((message) => !outdated.has(message));
   const daysLeft = Math.ceil((quarter * QUARTER_MS - world.now) / hours(24));
   return (
     <section className="goal year-goal" aria-label={t('title')}>
