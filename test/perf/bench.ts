@@ -8,6 +8,7 @@ import { idleEngineBenchmark } from './sections/engine-idle.ts';
 import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-load.ts';
 import { longRunBenchmark } from './sections/engine-long.ts';
 import { failureTestBenchmark } from './sections/failure-test.ts';
+import { findingsBenchmark } from './sections/findings.ts';
 import { gradebookBenchmark } from './sections/gradebook.ts';
 import { helpBenchmark } from './sections/help.ts';
 import { resumeBenchmark } from './sections/resume.ts';
@@ -34,6 +35,7 @@ const SECTIONS: readonly BenchSection[] = [
   verificationBenchmark,
   teamsBenchmark,
   gradebookBenchmark,
+  findingsBenchmark,
   roomStartupBenchmark,
   resumeBenchmark,
   roomRenderingBenchmark,

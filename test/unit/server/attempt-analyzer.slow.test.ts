@@ -125,7 +125,9 @@ describeEachDatabase('the analysis of attempts', (open) => {
       expect(verifier.analyses).toBe(count);
     }
   });
+});
 
+describeEachDatabase('a failed or deleted analysis', (open) => {
   it('is not stored if it fails, and is retried after the next cleanup', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());
