@@ -98,7 +98,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/app/classroom': [
       'unit/app/{exam-sync,course-plans,handouts}',
-      'e2e/{admission,answer-keys,explained-causes,late-submissions,retention,unsent-work}',
+      'e2e/{admission,answer-keys,explained-causes,late-submissions,needs-attention,retention,unsent-work}',
       'e2e/{*class*,closing-a-lab,course,grading,presenter,lesson,handouts,instructor-*,exam-session-tools,trusted-results,lti*}',
     ],
     'src/app/study': [

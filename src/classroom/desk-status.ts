@@ -6,6 +6,8 @@ export const DESK_STATUSES = [
   'hand',
   'doubt',
   'reportDue',
+  'repeating',
+  'stuck',
   'outage',
   'offline',
   'idle',
@@ -20,7 +22,7 @@ export type DeskStatus = (typeof DESK_STATUSES)[number];
 /** A desk that has sent no message for this long is considered offline. */
 export const OFFLINE_AFTER_MS = 25_000;
 /** A trainee who has done nothing for this long is shown as idle, because they may be stuck. */
-const IDLE_MS = 5 * 60_000;
+export const IDLE_MS = 5 * 60_000;
 
 /** Whether a desk whose last message arrived at `heard` is still connected at `clock`. Both are wall-clock times. */
 export const isDeskConnected = (heard: number, clock: number): boolean => clock - heard <= OFFLINE_AFTER_MS;
@@ -34,6 +36,7 @@ export function getDeskStatus(desk: DeskOverview, clock: number): DeskStatus {
   if (desk.row === null || desk.heard === null) return 'new';
   if (desk.row.outcome !== 'running') return desk.row.outcome;
   if (desk.isReportDue) return 'reportDue';
+  if (desk.struggle !== undefined) return desk.struggle.kind;
   if (desk.row.withoutMail > 0) return 'outage';
   if (!isDeskConnected(desk.heard, clock)) return 'offline';
   return clock - (desk.acted ?? desk.heard) > IDLE_MS ? 'idle' : 'fine';

@@ -20,10 +20,13 @@ import {
   type LogAck,
   type LogEntry,
   type LogUploadMessage,
+  MAX_BLOCKED_COMMANDS,
   MAX_CLIENT_MESSAGE_LENGTH,
   type ServerMessage,
 } from './messages.ts';
+import { describeOpenWork } from './open-work.ts';
 import type { Round } from './round.ts';
+import type { TeamEvent } from './team/team-messages.ts';
 
 /** The desk state that is saved together with the run. */
 export interface SavedDeskState extends Round {
@@ -59,6 +62,8 @@ export function getAttemptNumber({ restarts }: Pick<SavedDeskState, 'restarts'>,
 
 /** The number of characters reserved for message fields other than the log entries. */
 const MESSAGE_OVERHEAD = 4000;
+/** Keeps the teammates' blocked commands within that reserve. */
+const MAX_BLOCKED_LENGTH = 200;
 
 /** Returns as many leading entries as fit in one message, without separating the commands of one action. */
 function takeFirstChunk(entries: readonly LogEntry[]): readonly LogEntry[] {
@@ -88,6 +93,7 @@ export class Desk {
   view: DeskView | undefined;
   private saved: Omit<SavedDeskState, 'ended'> & { readonly unsent: readonly AttemptLog[] };
   private aheadMs = 0;
+  private blocked: LogUploadMessage['blocked'];
   private readonly onCommands: (orders: readonly InstructorCommand[]) => void;
   private readonly now: () => number;
 
@@ -137,6 +143,15 @@ export class Desk {
     this.timed.runDueCommands();
     if (newer.length > 0) this.onCommands(newer);
     return true;
+  }
+
+  /** Lets a team's host report the commands that its teammates' browsers have rejected, which no log contains. */
+  noteTeamEvents(events: readonly TeamEvent[]): void {
+    for (const { n, action } of events)
+      if (action.kind === 'blocked' && JSON.stringify(action.command).length <= MAX_BLOCKED_LENGTH)
+        this.blocked = [...(this.blocked ?? []), { event: n, command: action.command }].slice(
+          -MAX_BLOCKED_COMMANDS,
+        );
   }
 
   /** Sets how far the server's clock is ahead of the local clock. */
@@ -237,6 +252,8 @@ export class Desk {
       isAsked: this.isAsked,
       isPaused: this.isPaused,
       view: this.view,
+      work: describeOpenWork(this.session, this.classTime().pace === 'paused'),
+      blocked: this.blocked,
     };
   }
 }

@@ -243,6 +243,7 @@ export { getRoundSeed, getRunSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
 export { formatSeatToken, isSameSeat, parseSeatToken, SIGNED_OUT } from './seat-token.ts';
 export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
+export { findStruggle, trackEffort } from './struggle.ts';
 export {
   divideIntoTeams,
   findFreeRole,

@@ -5,6 +5,7 @@ import { outline, readonlyArray, readonlyObject } from '#schema';
 import { attemptResultSchema, verificationFailureSchema } from './attempt-result.ts';
 import { deskProgressSchema } from './desk-progress.ts';
 import { count, createTextLineSchema, hash, id, MAX_TEXT_LENGTH } from './fields.ts';
+import { openWorkSchema } from './open-work.ts';
 import { teammateSchema } from './team/roles.ts';
 
 /** The default size limit for a client's WebSocket message or HTTP body. Longer logs are sent in chunks. */
@@ -101,6 +102,12 @@ export const deskViewSchema = z.discriminatedUnion('kind', [
 ]);
 export type DeskView = z.infer<typeof deskViewSchema>;
 
+export const MAX_BLOCKED_COMMANDS = 5;
+const blockedCommandSchema = z.strictObject({
+  event: count,
+  command: command as z.ZodMiniType<Command, Command>,
+});
+
 /** The status fields that a desk sends with its log. */
 const stateFields = {
   /** The desk's current simulated time. */
@@ -127,6 +134,10 @@ const stateFields = {
   hasSeenAnswer: z.optional(z.boolean()),
   /** The answers that the trainee has opened in any attempt. See `listAnswerKeys`. */
   seenAnswers: z.optional(z.readonly(z.array(shortText).check(z.maxLength(1000)))),
+  /** See `describeOpenWork`. */
+  work: z.optional(openWorkSchema),
+  /** The latest commands that the teammates' browsers have rejected, with the numbers of their team events. */
+  blocked: z.optional(readonlyArray(blockedCommandSchema).check(z.maxLength(MAX_BLOCKED_COMMANDS))),
 };
 
 /** Validates a message from a desk to the server. */
@@ -169,7 +180,26 @@ export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'>
   readonly finished?: number | undefined;
   /** See `isStarted`. */
   readonly isStarted?: boolean;
+  /** See `trackEffort`. */
+  readonly effort?: Effort | undefined;
 };
+
+/** What a trainee or a team has done since they last made progress. It outlasts an undo and a change of browser. */
+export interface Effort {
+  /** The real time for which they were connected, not idle and not waiting. */
+  readonly activeMs: number;
+  /** The part of that time since their latest action. */
+  readonly quietMs: number;
+  /** The latest different actions, oldest first, each with the wall-clock time of its last repetition. */
+  readonly actions: readonly { readonly command: Command; readonly count: number; readonly at: number }[];
+  /** The items of `OpenWork` that have been resolved before. Resolving one again is not progress. */
+  readonly resolved: readonly string[];
+}
+
+/** The reason that an active trainee needs attention. */
+export type Struggle =
+  | { readonly kind: 'repeating'; readonly command: Command; readonly count: number }
+  | { readonly kind: 'stuck'; readonly activeMs: number };
 
 /** A message from the server to a desk. */
 export type ServerMessage =
@@ -232,6 +262,8 @@ export const deskOverviewSchema = readonlyObject({
   attempts: readonlyArray(attemptResultSchema),
   /** Whether the latest update is still being verified, so results may be stale. Live overview only. */
   isVerifying: z.exactOptional(z.boolean()),
+  /** See `findStruggle`. */
+  struggle: z.optional(outline<Struggle>({ kind: z.string() })),
   /** Present while a lab that has closed waits for the desk's report. */
   isReportDue: z.exactOptional(z.literal(true)),
 });

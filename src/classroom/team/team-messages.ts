@@ -32,6 +32,8 @@ const teamActionSchema = z.discriminatedUnion('kind', [
     reason: key,
     params: z.record(key, z.union([key, z.number()])),
   }),
+  /** The member's own browser has rejected a command. It never runs, but repeating it needs attention. */
+  z.strictObject({ kind: z.literal('blocked'), command: command as z.ZodMiniType<Command, Command> }),
   z.strictObject({ kind: z.literal('message'), text: messageText }),
   /** The member has read the briefing. */
   z.strictObject({ kind: z.literal('ready') }),

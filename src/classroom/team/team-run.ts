@@ -107,6 +107,7 @@ export class TeamRun {
       : rehearse(this.session, [...this.draft, command], actor);
     if (!forecast.ok) {
       this.settle(this.draft.splice(0), forecast);
+      void this.send({ kind: 'blocked', command });
       return forecast;
     }
     let resolve: PendingCommand['resolve'] = () => {};

@@ -1,4 +1,4 @@
-import { isInstructorHelp, type LogEntry, type ReportedDeskState } from '#classroom';
+import { isInstructorHelp, type LogEntry, type ReportedDeskState, trackEffort } from '#classroom';
 import { mergeAnswerKeys } from '#session';
 import { isStarted } from '../store/checkpoints.ts';
 
@@ -30,5 +30,6 @@ export function nextDeskState(
     isStarted: reported.now > 0 || entries.some(isWork) || (isSameRound && isStarted(previous)),
     hasSeenAnswer: reported.hasSeenAnswer || (isSameSeed && previous.hasSeenAnswer) || undefined,
     seenAnswers: mergeAnswerKeys(previous?.seenAnswers, reported.seenAnswers),
+    effort: trackEffort(previous, reported, entries),
   };
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type AttemptResult,
   type DeskOverview,
+  findStruggle,
   getLabActivity,
   getLevelStorageKey,
   getRunSeed,
@@ -129,5 +130,6 @@ function deskOf(
     row: attempts.at(-1)?.row ?? null,
     doubt: attempts.at(-1)?.doubt ?? null,
     attempts,
+    struggle: state && findStruggle(state, Date.now()),
   };
 }

@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { z } from 'zod/mini';
 import { teamRoutes } from '#api';
-import { type TeamVisit, toCommandAction } from '#classroom';
+import { type MemberAction, type TeamVisit, type teamEventRequestSchema, toCommandAction } from '#classroom';
 import { type Command, isCommandAllowedForActor, parseCommand, simVersion } from '#domain';
 import { requireSeat } from '../admission/seat-sessions.ts';
 import { isLabSeat } from '../classes/class-kinds.ts';
@@ -63,13 +64,7 @@ export function addTeamRoutes(app: FastifyInstance, services: ServerServices): v
     const member = await memberOf(request);
     const { action, teamId, ...event } = readBody();
     requireSameTeam(member, teamId);
-    await teams.addEvent(member, {
-      ...event,
-      action:
-        action.kind === 'command'
-          ? toCommandAction(readCommand(action.command), ...(action.following ?? []).map(readCommand))
-          : action,
-    });
+    await teams.addEvent(member, { ...event, action: readAction(action) });
     return {};
   });
 }
@@ -80,6 +75,12 @@ function requireSameRules(client: { readonly simVersion: number }): void {
 
 function requireSameTeam({ team }: Member, teamId = team): void {
   if (teamId !== team) throw new HttpError(409, 'moved');
+}
+
+function readAction(action: z.infer<typeof teamEventRequestSchema>['action']): MemberAction {
+  if (action.kind === 'blocked') return { ...action, command: readCommand(action.command) };
+  if (action.kind !== 'command') return action;
+  return toCommandAction(readCommand(action.command), ...(action.following ?? []).map(readCommand));
 }
 
 function readCommand(input: unknown): Command {

@@ -75,6 +75,7 @@ export class TeamClient {
     };
     const onUpdate = (update: TeamUpdate) => {
       this.events.push(...update.events);
+      host?.desk.noteTeamEvents(update.events);
       if (!this.run.receive(update)) onEnded('outdated');
       else if (update.events.length > 0) host?.sync();
     };

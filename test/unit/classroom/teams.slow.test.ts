@@ -171,12 +171,15 @@ describe('an action with several commands', () => {
     expect([technician.session.hash(), technician.run.countPending()]).toEqual([session.hash(), 0]);
   });
 
-  it('is not sent if a later command is known to fail', async () => {
-    const { technician, events, exchange } = createTeam('63-dead-storage-path');
+  it('is not sent if a later command is known to fail, except to report that command', async () => {
+    const { technician, session, events, exchange } = createTeam('63-dead-storage-path');
     technician.run.submit(remove);
     expect(technician.run.submit({ ...install, removed: 'missing' }).ok).toBe(false);
     await exchange();
-    expect([events, technician.run.countPending()]).toEqual([[], 0]);
+    expect(events.map(({ action }) => action)).toEqual([
+      { kind: 'blocked', command: { ...install, removed: 'missing' } },
+    ]);
+    expect([session.log(), technician.run.countPending()]).toEqual([[], 0]);
   });
 
   it('is rejected as a whole, and only once, if a later command fails on the host', async () => {

@@ -13,7 +13,7 @@ import { hrefOf } from '../../../platform/routes/route.ts';
 import { SectionCard } from '../../../shell/controls/card.tsx';
 import type { NamedActivity } from '../../trainee/activity-text.ts';
 import { formatTeammates } from '../../trainee/team/role-text.ts';
-import { formatDeskStatus } from '../dashboard/desk-status-text.ts';
+import { formatDeskStatus, formatStruggle } from '../dashboard/desk-status-text.ts';
 import { LowerHandButton } from '../dashboard/lower-hand-button.tsx';
 import { useObjectiveTitles } from '../data/objective-titles.ts';
 import { useClassSnapshot } from '../data/use-class.ts';
@@ -36,7 +36,15 @@ export function LabProgress({ activity: { id, name } }: { readonly activity: Nam
   );
 }
 
-const NEEDS_ATTENTION: readonly DeskStatus[] = ['hand', 'doubt', 'reportDue', 'offline', 'idle'];
+const NEEDS_ATTENTION: readonly DeskStatus[] = [
+  'hand',
+  'doubt',
+  'reportDue',
+  'repeating',
+  'stuck',
+  'offline',
+  'idle',
+];
 
 /** An outage is part of most labs, and must not hide that a trainee is idle or offline. */
 const withoutOutage = (desk: DeskOverview): DeskOverview => ({
@@ -86,7 +94,7 @@ function Desks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
           <WatchLink classId={snapshot.class.id} seat={desk.id} name={desk.name} />{' '}
           <span className="course-alert">{formatDeskStatus(desk, clock)}</span>{' '}
           <LowerHandButton desk={desk} snapshot={snapshot} />
-          <small className="class-quiet">{getPlace(desk)}</small>
+          <small className="class-quiet">{formatStruggle(desk, clock, titles) ?? getPlace(desk)}</small>
         </p>
       ))}
       {absent.map(({ id, name, team }) => (

@@ -25,13 +25,15 @@ import { formatWeaknesses } from '../results/weakness-text.ts';
 import { formatYearDowntime, formatYearStage } from '../results/year-results.ts';
 import type { ClosedDesk } from './closed-desk.ts';
 import { GradeCell, GradedStatusCell } from './closed-desk-cells.tsx';
-import { formatDeskStatus } from './desk-status-text.ts';
+import { formatDeskStatus, formatStruggle } from './desk-status-text.ts';
 import { LowerHandButton } from './lower-hand-button.tsx';
 
 const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
   hand: 'warning',
   doubt: 'alarm',
   reportDue: 'warning',
+  repeating: 'warning',
+  stuck: 'warning',
   outage: 'alarm',
   offline: 'warning',
   idle: 'warning',
@@ -82,7 +84,7 @@ export function DeskTableRow(props: DeskTableRowProps) {
         {desk.name}
         {desk.members && <div className="class-quiet">{formatTeammates(desk.members)}</div>}
       </th>
-      {isLive ? <StatusCell desk={desk} clock={snapshot.clock} /> : <GradedStatusCell closed={closed} />}
+      {isLive ? <StatusCell {...props} /> : <GradedStatusCell closed={closed} />}
       {closed && <GradeCell closed={closed} />}
       <Cells {...props} desk={shown} />
       {!closed && (
@@ -175,16 +177,18 @@ function UnsubmittedResult(props: { readonly snapshot: ClassSnapshot; readonly s
   );
 }
 
-function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clock: number }) {
+function StatusCell({ desk, snapshot: { clock }, titles }: DeskTableRowProps) {
   const { t } = useTranslation('class');
   const status = getDeskStatus(desk, clock);
   const { doubt } = desk;
+  const struggle = formatStruggle(desk, clock, titles);
   return (
     <td data-tone={toneOf[status]}>
       <span className="desk-status">
         <ToneIcon tone={toneOf[status]} />
         {formatDeskStatus(desk, clock)}
       </span>
+      {struggle !== null && <small>{struggle}</small>}
       {doubt !== null && <small>{t(`desk.doubt.${doubt.why}`, { seq: doubt.seq ?? '' })}</small>}
     </td>
   );

@@ -84,12 +84,11 @@ async function createSetup(
   { session, memory }: RestoredRun,
 ): Promise<GameSetup<'team'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
-  const { deskToken } = visit;
   const access = { token, unsent, updateUnsent: createUnsentUpdater(storage, pin) };
   const team = new TeamLink(session, getAttemptNumber(memory, session), visit, access);
   await keepSeatFiles(storage, seat, token, session);
-  if (deskToken !== null && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
-  const host = deskToken === null ? null : createDeskLink(session, memory, deskToken);
+  if (team.isHost && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
+  const host = visit.deskToken === null ? null : createDeskLink(session, memory, visit.deskToken);
   const relayed = createInstructorChannel(session, [], () => {});
   const channel = host?.channel ?? relayed;
   const isGraded = isGradedLab(seat.settings);
@@ -118,9 +117,11 @@ async function createSetup(
       const stopHosting = host?.connect(game, reopen);
       const stopReporting = host && reportPauses(game.pacer, host.desk);
       const stopFollowing = team.connect(game, {
-        // Only the host can give the instructor control.
-        onUpdate: ({ orders }) =>
-          relayed.take(orders.filter(({ lend, lowerHand }) => lend === undefined && !lowerHand)),
+        onUpdate({ events, orders }) {
+          host?.desk.noteTeamEvents(events);
+          // Only the host can give the instructor control.
+          relayed.take(orders.filter(({ lend, lowerHand }) => lend === undefined && !lowerHand));
+        },
         onHand: channel.raiseHand,
         onOutdated: reopen,
         onMoved: reopen,
