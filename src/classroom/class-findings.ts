@@ -23,6 +23,10 @@ const reviewedRunSchema = readonlyObject({
   isCompleted: z.boolean(),
   /** The simulated time at which the attempt ended or was cut off. */
   endMs: z.number(),
+  /** Whether the trainee changed anything. */
+  hasActed: z.optional(z.boolean()),
+  /** The first objective that was still open. */
+  stoppedAt: z.optional(readonlyObject({ id: z.string(), titles: titlesSchema })),
   /** The one that mattered most comes first. Null if the run has not been analyzed, or cannot be. */
   findings: z.nullable(readonlyArray(outline<ReportedFinding>({ id: z.string(), kind: z.string() }))),
 });
@@ -31,7 +35,13 @@ export type ReviewedRun = z.infer<typeof reviewedRunSchema>;
 /** What the trainees of a course or of one activity got wrong. Trainees are listed by name. */
 export const classFindingsSchema = readonlyObject({
   labs: readonlyArray(
-    readonlyObject({ activity: z.string(), levelId: z.string(), runs: readonlyArray(reviewedRunSchema) }),
+    readonlyObject({
+      activity: z.string(),
+      levelId: z.string(),
+      runs: readonlyArray(reviewedRunSchema),
+      /** The trainees who have not started the lab, although it has been opened. */
+      unstarted: namesSchema,
+    }),
   ),
   /** The questions that were asked in the graded attempts at quizzes and exams. */
   questions: readonlyArray(
@@ -47,6 +57,8 @@ export const classFindingsSchema = readonlyObject({
       missedBy: namesSchema,
     }),
   ),
+  /** The number of wrong answers in pretests, which are not listed. */
+  pretestMisses: z.number(),
   /** The votes on the predictions in the whole course. */
   votes: readonlyArray(
     readonlyObject({ module: z.string(), screen: z.string(), choice: z.string(), trainee: z.string() }),

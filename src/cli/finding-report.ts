@@ -1,17 +1,13 @@
 import { describeFinding, type FindingContext, joinFindingText } from '#content';
 import { listCauseComponents } from '#domain/selectors';
 import { DAY_MS, toPlainText } from '#kernel';
-import {
-  fillRunPlaceholders,
-  getLevelActivity,
-  listFindings,
-  type RunAnalysis,
-  type Session,
-} from '#session';
+import { type Finding, fillRunPlaceholders, getLevelActivity, type Session } from '#session';
 import { formatElapsedTime, formatUserMinutes, translatePlain } from './report-text.ts';
 
 export interface ReportedFinding {
   readonly id: string;
+  readonly status: Finding['status'];
+  readonly isCorrected: boolean;
   /** The simulated time in milliseconds, or null for something that was left undone. */
   readonly at: number | null;
   readonly text: string;
@@ -36,13 +32,18 @@ function createContext(session: Session): FindingContext {
   };
 }
 
-export function reportFindings(session: Session, analysis: RunAnalysis | null): readonly ReportedFinding[] {
+/** Omits what added downtime without costing a medal, which the lists of mistakes and weaknesses show. */
+export function reportFindings(session: Session, findings: readonly Finding[]): readonly ReportedFinding[] {
   const context = createContext(session);
-  return listFindings(session, analysis).map((finding) => ({
-    id: finding.id,
-    at: finding.at,
-    text: joinFindingText(describeFinding(finding, context)),
-  }));
+  return findings
+    .filter(({ rank }) => rank !== 'note')
+    .map((finding) => ({
+      id: finding.id,
+      status: finding.status,
+      isCorrected: finding.correctedAt !== undefined,
+      at: finding.at,
+      text: joinFindingText(describeFinding(finding, context)),
+    }));
 }
 
 export const formatFindingLines = (findings: readonly ReportedFinding[]): readonly string[] =>

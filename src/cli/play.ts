@@ -152,7 +152,7 @@ export function reportLoadError(output: Output, error: LoadError): number {
 }
 
 function toJson({ session, help }: PlayedRun, analysis: RunAnalysis): unknown {
-  const { wayOut: _wayOut, ...estimates } = analysis;
+  const { findings, fixes: _fixes, ...estimates } = analysis;
   const report = { ...session.report(), ...estimates };
   const { world } = session.frame();
   return {
@@ -160,7 +160,7 @@ function toJson({ session, help }: PlayedRun, analysis: RunAnalysis): unknown {
     seed: report.seed,
     hash: session.hash(),
     report,
-    findings: reportFindings(session, analysis),
+    findings: reportFindings(session, findings),
     events: world.events,
     help,
   };
@@ -194,7 +194,7 @@ function printResult(output: Output, session: Session): void {
 
 function printAnalysis(output: Output, session: Session, analysis: RunAnalysis): void {
   const lines = [
-    ...formatFindingLines(reportFindings(session, analysis)),
+    ...formatFindingLines(reportFindings(session, analysis.findings)),
     ...formatMistakeLines(analysis.mistakes),
     ...formatNeedlessChangeLines(analysis.needlessChanges),
     ...formatCounterfactualLines(analysis.spared),

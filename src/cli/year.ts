@@ -8,6 +8,7 @@ import {
   carelessOperators,
   createSession,
   listReferenceDesigns,
+  listYearFindings,
   listYearStory,
   playYear,
   type StoryItem,
@@ -84,7 +85,7 @@ export function runYearCommand(name: string, options: YearOptions, output: Outpu
   const { downtimeMinutes, targetMinutes, metTarget, money } = getYearScores(world);
   const story = listYearStory(world);
   const lapses = [...new Set(listYearLapses(world).map(({ kind }) => kind))];
-  const findings = reportFindings(session, null);
+  const findings = reportFindings(session, listYearFindings(world));
   if (options.json) {
     const figures = { downtimeMinutes, targetMinutes, money, dataLoss, medal, lapses, findings };
     output.line(

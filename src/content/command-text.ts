@@ -56,6 +56,8 @@ const variants: { readonly [T in CommandType]?: (command: CommandOf<T>) => Phras
     action === 'stop' ? 'stopVirusScanner' : action === 'uninstall' && 'uninstallVirusScanner',
   changeRouterArp: ({ action }) => action === 'clearArp' && 'clearRouterArp',
   moveGroup: ({ to }) => to === '' && 'moveGroupAway',
+  setGroupProperties: ({ preferredOwners = [], ...rest }) =>
+    preferredOwners.length > 0 && Object.keys(rest).length === 2 && 'setPreferredOwners',
   setResourceProperties: ({ possibleOwners = [], ...rest }) =>
     possibleOwners.length > 0 && Object.keys(rest).length === 2 && 'setPossibleOwners',
   backUpStores: ({ stores = [] }) => stores.length > 0 && 'backUpSomeStores',
@@ -168,4 +170,15 @@ export function describeTaskPart(
   const service = catalogId ? { service: translate(`consoles-services:service.${catalogId}.name`, {}) } : {};
   const params = { ...getValues(command, translate), ...values, ...service, defaultValue: '' };
   return translate(`coach:task.${key}.${part}`, params);
+}
+
+/** Words a step as advice. The phrase for a property sheet or a power button does not say what it achieves. */
+export function describeStep(task: Task, translate: Translate): string {
+  const { command } = task;
+  const select = variants[command.type] as ((command: Command) => unknown) | undefined;
+  const isVague =
+    /Properties$|Settings$|^(pressPowerButton|setMonitoring|setServerRole|licenseGoExchange)$/.test(
+      command.type,
+    ) && !select?.(command);
+  return (isVague && describeTaskPart(task, 'goal', translate)) || describeCommand(command, translate);
 }

@@ -1,8 +1,6 @@
-import type { Command } from '#domain';
-import type { MissingPart } from '#domain/selectors';
 import type { Translate } from '#i18n';
-import type { Finding } from '#session';
-import { describeCommand } from './command-text.ts';
+import type { Fact, Finding } from '#session';
+import { capitalize, describeDeed, describeStep, describeTaskPart } from './command-text.ts';
 import {
   describeSafePractice,
   describeUnsafeAct,
@@ -34,61 +32,72 @@ export interface FindingText {
 }
 
 type Explanation = readonly [fact: string, advice: string];
+type FindingOf<Kind extends Finding['kind']> = Extract<Finding, { kind: Kind }>;
 
-function explainLostTime(
-  finding: Extract<Finding, { kind: 'ownOutage' | 'costlyAction' | 'lateRepair' | 'lateStep' | 'waiting' }>,
-  { translate, formatTime, formatUserMinutes }: FindingContext,
-): Explanation {
-  const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
-  const cost = { minutes: 'userMs' in finding ? formatUserMinutes(finding.userMs) : '' };
-  switch (finding.kind) {
-    case 'ownOutage':
-      return finding.isOverrun
-        ? [say('overrun', cost), say('prepare')]
-        : [say('needlessOutage', cost), say('avoidOutage')];
-    case 'costlyAction':
-      return [say('prolonged', cost), ''];
-    case 'lateRepair': {
-      const fault = describeDomainEvent(finding.fault, translate);
-      return [say('lateRepair', { fault, time: formatTime(finding.at ?? 0) }), say('repairEarly')];
-    }
-    case 'lateStep': {
-      const action = describeCommand(finding.step, translate);
-      return [say('lateStep', { action, time: formatTime(finding.at ?? 0) }), say('actBefore')];
-    }
-    case 'waiting':
-      return finding.isCase
-        ? [say('diagnosing', cost), say('findSooner')]
-        : [say('waiting', cost), say('actSooner')];
+const join = (...sentences: readonly (string | false | undefined)[]): string =>
+  sentences.flatMap((one) => (one ? capitalize(one) : [])).join(' ');
+
+/** Makes a text use its `_past` form, if it has one. */
+export const inPast =
+  (translate: Translate): Translate =>
+  (key, params) =>
+    translate(key, { ...params, context: 'past' });
+
+/** Says what is wrong and what follows from it, or else what was wrong. */
+export function describeFact(fact: Fact, isPast: boolean, context: FindingContext): string {
+  const translate = isPast ? inPast(context.translate) : context.translate;
+  switch (fact.kind) {
+    case 'wiring':
+      return translate(`debrief:finding.wiring.${fact.cables}`, {
+        subject: fact.subject,
+        source: fact.source ?? '',
+      });
+    case 'cause':
+      return translate('debrief:finding.unfixed', { name: context.nameCause(fact.cause) });
+    case 'objective':
+      return translate('debrief:finding.undone', { name: context.nameObjective(fact.objective ?? '') });
+    case 'downtime':
+    case 'usersDown':
+    case 'mailMissing':
+      return translate('debrief:finding.usersDown', {});
+    default:
+      return isPast && fact.kind === 'weakness' && !fact.deviation
+        ? `${describeWeakness(fact, context.translate)}.`
+        : describeProblem(fact, translate);
   }
 }
 
-function explainLateness(
-  finding: Extract<Finding, { kind: 'failedTest' | 'missedDeadline' | 'overdueIncident' }>,
-  { translate, formatTime, formatUserMinutes, nameObjective }: FindingContext,
-): Explanation {
-  const time = formatTime(finding.at ?? 0);
-  const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, { time, ...params });
-  switch (finding.kind) {
-    case 'failedTest':
-      return finding.lateObjective === undefined
-        ? [say('failedTest'), say('beReady')]
-        : [say('lateObjective', { name: nameObjective(finding.lateObjective) }), say('prepareFirst')];
-    case 'missedDeadline':
-      return [say('missedDeadline', { name: nameObjective(finding.objective) }), say('keepDeadlines')];
-    case 'overdueIncident':
-      return [say('overdue', { minutes: formatUserMinutes(finding.userMs) }), say('respondToEach')];
-  }
+/** Returns the general rule for a fact, for a finding that has no tested steps. */
+function adviseOnFact({ fact, action, isPast, cost }: FindingOf<'fact'>, translate: Translate): string {
+  if (isPast && cost === undefined) return '';
+  if (fact.kind === 'weakness') return fact.deviation ? '' : describeWeaknessFix(fact, translate);
+  if (fact.kind === 'wiring' && fact.source)
+    return translate('debrief:finding.moveCord', { source: fact.source });
+  if (fact.kind === 'cause') return translate('debrief:finding.fixCauses', {});
+  return fact.kind === 'objective'
+    ? translate(`debrief:finding.${action ? 'checkObjectives' : 'recurred'}`, {})
+    : '';
 }
 
 function explain(finding: Finding, context: FindingContext): Explanation {
-  const { translate, nameObjective, nameCause } = context;
-  const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, params);
-  const propose = (command: Command | null) =>
-    command === null ? '' : say('step', { action: describeCommand(command, translate) });
-  const addPart = (fact: string, part: MissingPart | null) =>
-    part === null ? fact : `${fact} ${describeMissingPart(part, translate)}`;
+  const { translate, formatTime, formatUserMinutes, nameObjective } = context;
+  const time = formatTime(finding.at ?? 0);
+  const say = (key: string, params = {}) => translate(`debrief:finding.${key}`, { time, ...params });
+  const part = 'part' in finding && finding.part && describeMissingPart(finding.part, translate);
   switch (finding.kind) {
+    case 'fact':
+      return [
+        join(describeFact(finding.fact, finding.isPast === true, context), part),
+        adviseOnFact(finding, translate),
+      ];
+    case 'objective':
+      return [join(say('unmet', { name: nameObjective(finding.objective) }), part), ''];
+    case 'step': {
+      const { task, state } = finding;
+      const why = describeTaskPart(task, 'why', translate);
+      const lack = state === 'open' && describeTaskPart(task, 'lack', translate);
+      return [join(lack || say(`step.${state === 'open' ? 'next' : state}`), why), ''];
+    }
     case 'mailLoss':
       return finding.cause === null
         ? [translate('debrief:verdict.safety.mailMissing', {}), say('recoverMail')]
@@ -98,78 +107,83 @@ function explain(finding: Finding, context: FindingContext): Explanation {
         describeUnsafeAct(finding.act, translate),
         describeSafePractice({ ...finding.act, command: finding.action ?? undefined }, translate),
       ];
-    case 'weakness':
-      return [
-        translate('debrief:handover.left', { weakness: describeWeakness(finding.weakness, translate) }),
-        describeWeaknessFix(finding.weakness, translate),
-      ];
-    case 'exposure':
-      return [
-        `${describeWeakness(finding.weakness, translate)}. ${say('exposure')}`,
-        describeWeaknessFix(finding.weakness, translate),
-      ];
-    case 'unfixedCause':
-      return finding.wasFixed
-        ? [say('reverted', { name: nameCause(finding.cause) }), say('checkRepairs')]
-        : [say('unfixed', { name: nameCause(finding.cause) }), propose(finding.step) || say('fixCauses')];
-    case 'undoneObjective':
-      return [
-        addPart(say('undone', { name: nameObjective(finding.objective) }), finding.part),
-        say(finding.action === null ? 'recurred' : 'checkObjectives'),
-      ];
-    case 'missingPart':
-      return [describeMissingPart(finding.part, translate), propose(finding.step)];
-    case 'openProblem': {
-      const { problem, step, isInitial } = finding;
-      const fix = isInitial && problem.kind === 'weakness' ? describeWeaknessFix(problem, translate) : '';
-      return [describeProblem(problem, translate), propose(step) || fix];
+    case 'outage': {
+      const minutes = formatUserMinutes(finding.excessUserMs ?? 0);
+      const excess = finding.excessUserMs !== undefined && say('excess', { minutes });
+      return [join(say(`outage.${finding.how}`), excess), say(`outageAdvice.${finding.how}`)];
     }
     case 'deadEnd':
-      return [addPart(say('deadEnd'), finding.part), say('leaveOut')];
+      return [say('deadEnd'), say(finding.task ? 'instead' : 'leaveOut')];
     case 'repairOrder':
-      return [say('repairOrder'), say('repairFirst', { action: describeCommand(finding.step, translate) })];
-    case 'failedTest':
-    case 'missedDeadline':
-    case 'overdueIncident':
-      return explainLateness(finding, context);
-    case 'slowRecovery':
-      return [say('slowRecovery'), propose(finding.step)];
-    case 'omittedStep': {
-      const { objective, part } = finding;
-      const unmet = objective === null ? '' : say('unmet', { name: nameObjective(objective) });
-      return [part === null ? unmet : describeMissingPart(part, translate), propose(finding.step)];
-    }
-    case 'ownOutage':
-    case 'costlyAction':
+      return [say('repairOrder'), ''];
     case 'lateRepair':
-    case 'lateStep':
+      return [
+        say('lateRepair', { fault: describeDomainEvent(finding.fault, translate) }),
+        say('repairEarly'),
+      ];
+    case 'failedTest':
+      return finding.lateObjective === undefined
+        ? [say('failedTest'), say('beReady')]
+        : [say('lateObjective', { name: nameObjective(finding.lateObjective) }), say('prepareFirst')];
+    case 'missedDeadline':
+      return [say('missedDeadline', { name: nameObjective(finding.due) }), say('keepDeadlines')];
     case 'waiting':
-      return explainLostTime(finding, context);
+      return [
+        say(`waiting.${finding.during}`, { minutes: formatUserMinutes(finding.userMs) }),
+        say(`waitingAdvice.${finding.during}`),
+      ];
     case 'yearLapse':
       return explainLapse(finding.lapse, finding.days, context);
     case 'yearOutage':
       return explainOutage(finding.outage, finding.at ?? 0, context);
     case 'wrongDiagnosis':
-      return [translate(`debrief:verdict.diagnosis.${finding.diagnosis.grade}`, {}), say('useEvidence')];
+      return [
+        translate(`debrief:verdict.diagnosis.${finding.grade}`, {}),
+        say(`evidence.${finding.evidence}`),
+      ];
   }
 }
 
-function explainSharedSource({ kind, sharedSource }: Finding, { translate }: FindingContext): Explanation {
-  const say = (key: string) => translate(`debrief:finding.${key}`, { ...sharedSource });
-  return [
-    `${say('sharedSource')}. ${say(kind === 'exposure' ? 'exposure' : 'sharedSourceRisk')}`,
-    say('moveCord'),
-  ];
+/** Says what a finding's action or weakness cost, as its replay measured it. */
+function describeCost(
+  { cost, related = [] }: Finding,
+  { translate, formatUserMinutes }: FindingContext,
+): string {
+  if (cost === undefined) return '';
+  const { userMs, isAlone, weaknesses } = cost;
+  const key = weaknesses.length > 0 ? 'exposed' : isAlone ? 'alone' : 'action';
+  const count = weaknesses.length || 1 + related.length;
+  return translate(`debrief:finding.cost.${key}`, { minutes: formatUserMinutes(userMs), count });
 }
 
+/** Words a finding. Each sentence about the run repeats one of its proven claims (F6). */
 export function describeFinding(finding: Finding, context: FindingContext): FindingText {
   const { translate, formatTime } = context;
-  const { at, action } = finding;
-  const [fact, advice] = (finding.sharedSource ? explainSharedSource : explain)(finding, context);
-  if (action === null) return { action: '', fact, advice };
-  const params = { time: formatTime(at ?? 0), action: describeCommand(action, translate) };
-  return { action: translate('debrief:finding.action', params), fact, advice };
+  const { at, action, consequences = [], advice: tasks = [], correctedAt } = finding;
+  const [fact, rule] = explain(finding, context);
+  const steps = tasks.map((task) => `${describeStep(task, translate)}.`);
+  const isTested = steps.length > 0 && finding.kind !== 'unsafeAct' && finding.kind !== 'deadEnd';
+  return {
+    action:
+      action === null
+        ? ''
+        : translate('debrief:finding.action', {
+            time: formatTime(at ?? 0),
+            deed: describeDeed(action, translate),
+          }),
+    fact: join(
+      fact,
+      correctedAt !== undefined && translate('debrief:finding.corrected', { time: formatTime(correctedAt) }),
+      ...consequences.map((one) => describeFact(one, false, context)),
+      describeCost(finding, context),
+    ),
+    advice: join(
+      !isTested && rule,
+      ...steps,
+      finding.kind === 'deadEnd' && finding.task && describeTaskPart(finding.task, 'why', translate),
+      finding.restoresService && translate('debrief:finding.restoresService', {}),
+    ),
+  };
 }
 
-export const joinFindingText = ({ action, fact, advice }: FindingText): string =>
-  [action, fact, advice].filter((sentence) => sentence !== '').join(' ');
+export const joinFindingText = ({ action, fact, advice }: FindingText): string => join(action, fact, advice);

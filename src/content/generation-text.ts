@@ -8,4 +8,4 @@ import type { Translate } from '#i18n';
 export const translateFor =
   ({ generation }: Pick<World, 'generation'>, translate: Translate): Translate =>
   (key, params) =>
-    translate(key, generation === undefined ? params : { ...params, context: generation });
+    translate(key, generation === undefined ? params : { context: generation, ...params });

@@ -19,6 +19,7 @@ export {
   commandNameKey,
   describeCommand,
   describeDeed,
+  describeStep,
   describeTaskPart,
 } from './command-text.ts';
 export {
@@ -41,7 +42,7 @@ export {
   localizeEventParams,
   timelineMessageKey,
 } from './event-text.ts';
-export { describeFinding, type FindingContext, joinFindingText } from './finding-text.ts';
+export { describeFact, describeFinding, type FindingContext, joinFindingText } from './finding-text.ts';
 export { translateFor } from './generation-text.ts';
 export { formatJobName } from './job-text.ts';
 export { describeMissingPart } from './missing-part-text.ts';

@@ -170,7 +170,7 @@ export {
   visibleDeviceStatus,
 } from './windows/device-status.ts';
 export { acceptsDnsUpdates, DNS_TTL_MINUTES, findDnsRecord } from './windows/dns-records.ts';
-export { windowsEditions } from './windows/editions.ts';
+export { supportsClustering, windowsEditions } from './windows/editions.ts';
 export {
   allPortals,
   findIscsiTarget,
@@ -730,15 +730,18 @@ export { listNeglectedCauses } from './run/incident/ordered-repairs.ts';
 export { isPossibleCause } from './run/incident/possible-causes.ts';
 export { listLatentDefects } from './run/latent-defects.ts';
 export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';
+export { isMiswired } from './run/node-preparation.ts';
 export { isAnyNodeInTransition } from './run/node-transitions.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
-export { listPowerSourcesOf } from './run/objectives/hardware-conditions.ts';
-export type { MissingPart, MissingPartCode } from './run/objectives/missing-part.ts';
+export { findSharedPowerSource, listPowerSourcesOf } from './run/objectives/hardware-conditions.ts';
+export { isUnbuiltPart, type MissingPart, type MissingPartCode } from './run/objectives/missing-part.ts';
 export {
   isObjectiveUnlocked,
   listOpenMissingParts,
   listVisibleMissingParts,
 } from './run/objectives/objective-status.ts';
+export { listPlanDeviations } from './run/objectives/plan-deviations.ts';
+export type { CablePurpose } from './run/predicate.ts';
 export { type ConditionProgress, getConditionProgress, type StepCondition } from './run/progress.ts';
 export { isSettling, isWaitingForCaches } from './run/recovery-phase.ts';
 export { listRedundancyWeaknesses, listRiskWeaknesses } from './run/redundancy-progress.ts';

@@ -58,7 +58,7 @@ export {
   type ApproachOutcome,
   compareSolutionToAlternatives,
 } from './compare-approaches.ts';
-export { analyzeRunStepwise, type RunAnalysis } from './counterfactual/analyze-run.ts';
+export { analyzeRunStepwise, closeCopy, type RunAnalysis } from './counterfactual/analyze-run.ts';
 export { findClosestMistake } from './counterfactual/closest-mistake.ts';
 export type {
   AllFixesCounterfactual,
@@ -83,7 +83,8 @@ export {
   findManualRecoveries,
   findVersionMismatch,
 } from './counterfactual/recovery-attempts.ts';
-export { isRepairCall } from './counterfactual/suspect-actions.ts';
+export type { Moment } from './counterfactual/replay-without.ts';
+export { isRepairCall, listOwnActions } from './counterfactual/suspect-actions.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export { EngineError } from './engine-error.ts';
 export { type ExplainedRisk, explainRisks, followsFromDownNode } from './explain-risks.ts';
@@ -104,14 +105,11 @@ export {
   type Trial,
 } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
-export { findSaving, getRetryTime, type Saving } from './findings/finding-replay.ts';
-export type { Finding } from './findings/finding-types.ts';
-export { listFindings, reviewActions } from './findings/list-findings.ts';
-export { type Fix, getWorldAt, listFixes } from './findings/list-fixes.ts';
-export { locateCause, locateFinding, locateProblem, type Place } from './findings/locate-finding.ts';
+export type { Claim, Fact, Finding, Place, Scene } from './findings/finding-types.ts';
+export { withoutAnswers } from './findings/list-findings.ts';
+export type { Fix } from './findings/list-fixes.ts';
 export { listAvoidableOutages, listDecisiveOverdueIncidents } from './findings/lost-time.ts';
 export { listYearFindings } from './findings/year-findings.ts';
-export { listFindingsAsItStands } from './findings-as-it-stands.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { findFolderLine } from './guides/exchange-guides.ts';
 export type { CommandPlace } from './guides/guide.ts';
@@ -140,7 +138,7 @@ export {
 } from './help/clues.ts';
 export { type EarlyTest, findEarlyTest, findPointBefore, reviewEarlyTest } from './help/early-test.ts';
 export { followHelp, type HelpCounts, type HelpedRun } from './help/follow-help.ts';
-export { followPlan, isFollowedExactly, type NextStep } from './help/follow-plan.ts';
+export { followPlan, isFollowedExactly, type NextStep, serves } from './help/follow-plan.ts';
 export { createHelpPlanner, type HelpRequest, toHelpRequest } from './help/help-request.ts';
 export { type Advice, getNextStep } from './help/next-step.ts';
 export { hasOnlyWaitingLeft } from './help/only-waiting.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { exhaust, seconds } from '#kernel';
-import { analyzeRunStepwise, createSession, findClosestMistake, listFindings } from '#session';
+import { analyzeRunStepwise, createSession, findClosestMistake } from '#session';
 import { startVariant } from '../support/level-variants.ts';
 import { playPolicy, type ShiftPolicy } from '../support/shift-policies.ts';
 import { getBuiltInLevel } from './support.ts';
@@ -31,7 +31,7 @@ it.each([
   (variant, priority, id, mistake) => {
     const policy = { moves: 'never', priority, triesAnotherPort: false } as const;
     const session = playPolicy(startVariant(level.id, variant), policy, seconds(75));
-    expect(listFindings(session, exhaust(analyzeRunStepwise(session)))[0]?.id).toBe(id);
+    expect(exhaust(analyzeRunStepwise(session)).findings[0]?.id).toBe(id);
     if (mistake !== null) expect(findClosestMistake(session)).toBe(mistake);
   },
 );

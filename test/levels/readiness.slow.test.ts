@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command, ScoreReport } from '#domain';
 import { lostUserMs } from '#domain/selectors';
 import { exhaust, hours, minutes, ms, seconds } from '#kernel';
-import { analyzeRunStepwise, listFindings, runScript, type Session, slowToHumanPace } from '#session';
+import { analyzeRunStepwise, runScript, type Session, slowToHumanPace } from '#session';
 import { startVariant } from '../support/level-variants.ts';
 
 type Script = Session['level']['reference'];
@@ -21,7 +21,7 @@ const step = (command: Command, timing: Partial<Step> = {}): Step => ({
 function play(session: Session, vary: (script: Script) => Script): ScoreReport & { findings: string[] } {
   const { reference, setup } = session.level;
   expect(runScript(session, vary(reference), setup.deadlineMs + 1).refused).toEqual([]);
-  const findings = listFindings(session, exhaust(analyzeRunStepwise(session))).map(({ id }) => id);
+  const findings = exhaust(analyzeRunStepwise(session)).findings.map(({ id }) => id);
   return { ...session.report(), findings };
 }
 

@@ -16,8 +16,8 @@ import type { CompiledLevel } from '#levels';
 import {
   carelessOperators,
   createSession,
-  listFindings,
   listReferenceDesigns,
+  listYearFindings,
   listYearStory,
   type Operator,
   playYear,
@@ -66,7 +66,9 @@ function playYears(level: CompiledLevel, operator: Operator | null) {
       storyMinutes,
       overdue: listOverdueRepairs(session),
       lapses: listYearLapses(world),
-      findings: listFindings(session, null).map((finding) => describeFinding(finding, textContext)),
+      findings: listYearFindings(session.frame().world).map((finding) =>
+        describeFinding(finding, textContext),
+      ),
     };
   });
   const sorted = years.map(({ downtimeMinutes }) => downtimeMinutes).toSorted((a, b) => a - b);

@@ -10,7 +10,6 @@ import {
   followHelp,
   getReferenceRun,
   instantiateLevel,
-  listFindings,
   listTests,
   type Session,
 } from '#session';
@@ -69,7 +68,7 @@ function* followHelpFromStart(reference: Session): Generator<Outcome> {
   const start = createSession(reference);
   if (!canPlanHelp(start)) return;
   const { session, retreats } = followHelp(start);
-  const findings = listFindings(session, exhaust(analyzeRunStepwise(session)));
+  const findings = exhaust(analyzeRunStepwise(session)).findings.filter(({ rank }) => rank !== 'note');
   yield [15, 'followHelp', session, isGold(session) && retreats.length + findings.length === 0];
 }
 

@@ -6,14 +6,7 @@ import {
   type ScoreReport,
 } from '#domain';
 import { exhaust } from '#kernel';
-import {
-  analyzeRunStepwise,
-  findMistakes,
-  isRepairCall,
-  listFindings,
-  type Mistake,
-  type Session,
-} from '#session';
+import { analyzeRunStepwise, findMistakes, isRepairCall, type Mistake, type Session } from '#session';
 
 interface Debrief {
   readonly run: Session;
@@ -40,7 +33,7 @@ function explainsDowntime({ report, mistakes }: Debrief): boolean {
 function isLeftByTechnician(run: Session, { seq, weakness }: IntroducedWeakness): boolean {
   return (
     run.log().some((entry) => entry.seq === seq && isRepairCall(entry)) &&
-    listFindings(run, exhaust(analyzeRunStepwise(run))).some(({ id }) => id === `weakness.${weakness}`)
+    exhaust(analyzeRunStepwise(run)).findings.some(({ id }) => id === `weakness.${weakness}`)
   );
 }
 

@@ -1,5 +1,5 @@
 // Conditions on servers that are being prepared for a cluster. None of them requires a cluster.
-import type { PortId } from '../core/ids.ts';
+import type { DeviceId, PortId } from '../core/ids.ts';
 import { findCableAtPort, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listLiveFeedsForDevice } from '../hardware/devices.ts';
@@ -44,6 +44,21 @@ const pathNames = {
 /** Counts a server's independent power feeds, networks or storage paths. The server can be turned off. */
 export const countIndependentPaths = (world: World, node: ComputerNode, cables: CablePurpose): number =>
   new Set(pathNames[cables](world, node)).size;
+
+/** Whether a server's network or storage cables leave it short of two independent paths, even with its free ports. */
+export function isMiswired(world: World, id: DeviceId, cables: 'network' | 'storage'): boolean {
+  const node = rows(world, 'node').find(({ device }) => device === id);
+  if (node === undefined || world.entities.device[id]?.deviceKind !== 'server') return false;
+  const adapters = rows(world, 'nic').flatMap((nic) => (nic.node === node.id ? nic.port : []));
+  const ports = cables === 'network' ? adapters : fcAndScsiPorts(world, id);
+  const cabled = listFarEnds(world, ports);
+  // Two switches are two networks, although neither is the public one until its uplink is cabled.
+  const switches = cabled.flatMap(({ device }) =>
+    device.deviceKind === 'lanSwitch' && !device.uplink ? device.id : [],
+  );
+  const paths = Math.max(new Set(switches).size, countIndependentPaths(world, node, cables));
+  return paths + ports.length - cabled.length < Math.min(2, ports.length);
+}
 
 const cablingCodes = { power: 'powerFeeds', network: 'networkCables', storage: 'storagePaths' } as const;
 

@@ -3,6 +3,7 @@ import {
   type Gradebook,
   getLabActivity,
   hasStartedInTime,
+  isAssigned,
   isGradableAttempt,
   type ReviewedRun,
 } from '#classroom';
@@ -50,6 +51,15 @@ async function listAttempts(
   return [...attempts.values()];
 }
 
+function listUnstarted(lab: Lab, { activities, rows }: Gradebook): readonly string[] {
+  const index = activities.findIndex(({ id }) => id === lab.id);
+  const activity = activities[index];
+  if (activity === undefined || !isAssigned(activity)) return [];
+  return rows.flatMap(({ name, cells, grades }) =>
+    hasStartedInTime(activity, cells[index], grades[index]) ? [] : name,
+  );
+}
+
 async function listQuestions(services: ServerServices, { activities, rows }: Gradebook) {
   const questions = new Map<
     string,
@@ -92,9 +102,11 @@ async function listVotes({ store }: ServerServices, { course, rows }: Gradebook)
 export async function buildClassFindings(services: ServerServices, record: AnyClass): Promise<ClassFindings> {
   const { store, analyzer } = services;
   const course = await findCourseOf(store, record);
-  const activities = (await loadActivities(store, record)).filter((one) =>
+  const assigned = await loadActivities(store, record);
+  const activities = assigned.filter((one) =>
     one.kind === 'lab' ? getLabActivity(one).score === 'downtime' : !isPretest(one),
   );
+  const pretests = await Promise.all(assigned.filter(isPretest).map(({ id }) => readAnswers(services, id)));
   const gradebook = await buildGradebook(services, course ?? record, activities);
   const requested = [];
   for (const lab of activities.filter((one) => one.kind === 'lab'))
@@ -109,23 +121,26 @@ export async function buildClassFindings(services: ServerServices, record: AnyCl
     labs: requested.map(({ lab, attempts }) => ({
       activity: lab.id,
       levelId: lab.levelId,
+      unstarted: listUnstarted(lab, gradebook),
       runs: attempts.map((one): ReviewedRun => {
         const { attempt, row, score, ending } = one.result;
-        const { findings = [] } = analyses.get(getAttemptKey(one)) ?? {};
+        const { findings = null, ...progress } = analyses.get(getAttemptKey(one))?.analysis ?? {};
         return {
           seat: one.seat,
           attempt,
           trainees: one.trainees,
           isCompleted: score !== null && score.medal !== 'none',
           endMs: row?.now ?? 0,
+          ...progress,
           // A trainee who restarts has not left the remaining work undone.
           findings: ending === 'restarted' ? (findings?.filter(({ action }) => action) ?? null) : findings,
         };
       }),
     })),
     questions,
+    pretestMisses: pretests.flat().filter(({ isCorrect }) => !isCorrect).length,
     votes,
     pending: all.filter(({ isPending }) => isPending).length,
-    failed: all.filter(({ isPending, findings }) => !isPending && findings === null).length,
+    failed: all.filter(({ isPending, analysis }) => !isPending && analysis === null).length,
   };
 }

@@ -43,8 +43,8 @@ export class AttemptAnalyzer {
   }
 
   /**
-   * Returns the analyses of attempts by `getAttemptKey`, and queues the missing ones. `findings` is null for a failed
-   * analysis. For a pending one, it holds those of an earlier state of an unfinished attempt, if there are any.
+   * Returns the analyses of attempts by `getAttemptKey`, and queues the missing ones. `analysis` is null if it has
+   * failed. While it is pending, it is that of an earlier state of an unfinished attempt, if there is one.
    */
   async request(attempts: readonly SeatAttempt[]) {
     let find = await readAnalyses(this.store.db, attempts);
@@ -58,8 +58,8 @@ export class AttemptAnalyzer {
     return new Map(
       attempts.map((one) => {
         const stored = find(one);
-        const findings = stored && (stored.isCurrent || isPending(one)) ? stored.analysis : null;
-        return [getAttemptKey(one), { findings, isPending: isPending(one) }];
+        const analysis = stored && (stored.isCurrent || isPending(one)) ? stored.analysis : null;
+        return [getAttemptKey(one), { analysis, isPending: isPending(one) }];
       }),
     );
   }

@@ -9,6 +9,7 @@ import {
 } from '#domain';
 import { lostUserMs } from '#domain/selectors';
 import { exhaust } from '#kernel';
+import { haveSameObject } from '../guides/guides.ts';
 import { findLogEntry } from '../recorded-run.ts';
 import { sumLoss } from '../scoring/allowances.ts';
 import { assessConduct } from '../scoring/assess-run.ts';
@@ -47,7 +48,8 @@ function withPowerOns(actions: readonly LogEntry[], omitted: readonly LogEntry[]
   return [...new Set([...omitted, ...presses])];
 }
 
-class MistakeSearch {
+/** Lists the unsafe acts and the actions that added downtime, costliest first, by replaying the run without each one. */
+export class MistakeSearch {
   private readonly session: Session;
   private readonly budget: WorkBudget;
   private readonly suspectsByPriority: readonly LogEntry[];
@@ -60,7 +62,7 @@ class MistakeSearch {
   private readonly replays = new Map<string, OmissionReplay>();
   private done = 0;
 
-  constructor(session: Session, budget: WorkBudget) {
+  constructor(session: Session, budget = new WorkBudget()) {
     const { world } = session.frame();
     this.session = session;
     this.budget = budget;
@@ -77,6 +79,7 @@ class MistakeSearch {
     this.variation = Math.max(USER_MINUTE, automatic * RECOVERY_VARIATION);
   }
 
+  /** Yields progress between replays. The result is deterministic. */
   *run(): Search<readonly Mistake[]> {
     const measured: [LogEntry, OmissionReplay][] = [];
     for (const entry of this.suspectsByPriority) measured.push([entry, yield* this.omit([entry])]);
@@ -113,18 +116,20 @@ class MistakeSearch {
   ): readonly Mistake[] {
     const avoidable = this.session.report().assessment?.downtime?.avoidable ?? [];
     if (sumLoss(avoidable) <= medalMargins.graceUserMs.gold) return mistakes;
-    const replayed = costly.map(({ world }) => listDowntimeRows(world));
     const all = [...mistakes];
     for (const { seq, userMs, isOverrun } of avoidable) {
       const entry = findLogEntry(this.session, seq) as LogEntry;
-      const isExplained =
-        costly.some(({ omitted }) => omitted.some((one) => one.seq === seq)) ||
-        replayed.some((rows) => directLoss(this.rows, entry) - directLoss(rows, entry) >= userMs / 2);
+      const own = costly.filter(({ omitted }) => omitted.includes(entry));
+      const isDueToAnother = costly.some(
+        (one) =>
+          !own.includes(one) &&
+          directLoss(this.rows, entry) - directLoss(listDowntimeRows(one.world), entry) >= userMs / 2,
+      );
       const index = all.findIndex(({ command }) => command === entry.command);
       // An outage that moves a group away from a later fault saves downtime by luck, which hides its cost.
       const savedMs = this.lost - (all[index]?.without ?? Number.POSITIVE_INFINITY) * USER_MINUTE;
       const isUnderstated = savedMs >= USER_MINUTE && savedMs < userMs / 2;
-      if ((isExplained && !isUnderstated) || userMs < USER_MINUTE) continue;
+      if (isDueToAnother || (own.length > 0 && !isUnderstated) || userMs < USER_MINUTE) continue;
       all[index < 0 ? all.length : index] = {
         ...(all[index] ?? this.toCostlessMistake(seq)),
         without: (this.lost - userMs) / USER_MINUTE,
@@ -168,7 +173,7 @@ class MistakeSearch {
 
   /**
    * Finds actions that hide each other's cost, such as two commands that each take the same group offline.
-   * Such an action saves more when the other mistakes are omitted than when it is omitted alone.
+   * Such an action saves far more when the other mistakes are omitted than when it is omitted alone.
    */
   private *findMaskedActions(singles: ReadonlyMap<LogEntry, OmissionReplay>): Search<readonly LogEntry[]> {
     let omitted: readonly LogEntry[] = [];
@@ -185,7 +190,7 @@ class MistakeSearch {
     for (const entry of omitted) {
       const rest: readonly LogEntry[] = omitted.filter((other) => other !== entry);
       const saving = rest.length === 0 ? 0 : this.saving(yield* this.omit(rest));
-      if (best - saving >= alone(entry) + this.variation) masked.push(entry);
+      if (best - saving >= 2 * alone(entry) + this.variation) masked.push(entry);
       else if (best - saving < this.variation) [omitted, best] = [rest, saving];
     }
     return masked;
@@ -203,7 +208,11 @@ class MistakeSearch {
       const rows = listDowntimeRows(last.world);
       const { omitted } = last;
       const followUp = own.find(
-        (entry) => !omitted.includes(entry) && directLoss(rows, entry) > 0 && !this.startedOutage(entry),
+        (entry) =>
+          !omitted.includes(entry) &&
+          directLoss(rows, entry) > 0 &&
+          !this.startedOutage(entry) &&
+          omitted.some(({ command }) => haveSameObject(command, entry.command)),
       );
       if (followUp === undefined) break;
       last = this.replay([...omitted, followUp]);
@@ -212,7 +221,7 @@ class MistakeSearch {
     return best;
   }
 
-  private replay(actions: readonly LogEntry[]): OmissionReplay {
+  replay(actions: readonly LogEntry[]): OmissionReplay {
     const omitted = actions.toSorted((a, b) => a.seq - b.seq);
     const key = omitted.map(({ seq }) => seq).join();
     const replay =
@@ -256,21 +265,8 @@ class MistakeSearch {
   }
 }
 
-/**
- * Lists the trainee's unsafe acts and the actions that added downtime, costliest first, by replaying the run without each one.
- * Yields progress between replays. The result is deterministic.
- */
-export function findMistakesStepwise(
-  session: Session,
-  budget = new WorkBudget(),
-): Search<readonly Mistake[]> {
-  return new MistakeSearch(session, budget).run();
-}
-
-/** Runs {@link findMistakesStepwise} to completion. */
-export function findMistakes(session: Session): readonly Mistake[] {
-  return exhaust(findMistakesStepwise(session));
-}
+export const findMistakes = (session: Session): readonly Mistake[] =>
+  exhaust(new MistakeSearch(session).run());
 
 /** Whether a mistake accounts for most of the downtime above par, so that slow diagnosis is not to blame. */
 export function explainsExcessDowntime(mistake: Mistake | undefined, report: ScoreReport): boolean {

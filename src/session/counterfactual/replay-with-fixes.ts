@@ -201,8 +201,11 @@ function replayUntil(
  * Returns the final world as it would have been if these weaknesses had been fixed when they arose. The
  * trainee's commands and the faults' targets and times are unchanged.
  */
-export const replayWithFixes = (session: Session, toFix: readonly ExistingWeakness[]): World =>
-  replayUntil(session, toFix, session.frame().world.now, true, new WorkBudget());
+export const replayWithFixes = (
+  session: Session,
+  toFix: readonly ExistingWeakness[],
+  budget = new WorkBudget(),
+): World => replayUntil(session, toFix, session.frame().world.now, true, budget);
 
 /** Returns the first fault that affected a different target in the replay than in the original run. */
 export function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {

@@ -12,7 +12,7 @@ import {
   listUnfixedRequiredCauseIds,
   lostUserMs,
 } from '#domain/selectors';
-import { type CommandLogEntry, ms, type SimTime } from '#kernel';
+import { type CommandLogEntry, ms } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { advanceWorld } from '../timeline.ts';
@@ -21,12 +21,20 @@ import type { WorkBudget } from './work-budget.ts';
 
 export type LogEntry = CommandLogEntry<Command>;
 
+/** A place in a run: a time, and the number of commands before it. Many can share one time (F9). */
+export interface Moment {
+  readonly at: number;
+  readonly logLength: number;
+}
+
 /** The result of replaying a run with some of its commands omitted. */
 export interface OmissionReplay {
   readonly omitted: readonly LogEntry[];
   /** The world at the end of the replay. */
   readonly world: World;
   readonly lostUserMs: number;
+  /** The time up to which the replay is comparable. From then on, the run's own downtime counts. */
+  readonly until: number;
   /** Whether the replay achieved everything that the original run did. */
   readonly isComplete: boolean;
 }
@@ -62,26 +70,37 @@ function achievesAsMuch(replay: World, original: World): boolean {
   );
 }
 
-function replayUntil(
+/** Replays a run without some commands. Faults keep their times and, if `pinsTargets`, what they hit. */
+export function replayUntil(
   session: Session,
   omitted: readonly LogEntry[],
-  until: SimTime,
+  { at: until, logLength = Infinity }: Pick<Moment, 'at'> & Partial<Moment>,
   budget: WorkBudget,
+  pinsTargets = false,
 ): World {
   const logStart = getWorldAtLogStart(session);
   const from = Math.min(...omitted.map(({ at }) => at)) - 1;
   const start = from < logStart.now ? logStart : session.worldAt(ms(from));
-  const faults = listFaultOccurrences(session.frame().world).map(({ fault, at }) => ({ fault, at }));
+  const faults = listFaultOccurrences(session.frame().world).map((one) =>
+    pinsTargets ? one : { fault: one.fault, at: one.at },
+  );
+  const lastSeq = session.log().slice(0, logLength).at(-1)?.seq ?? 0;
   const goal = { ...start.goal, objectives: [...start.goal.objectives, unreachable] };
   const tables = new CopyOnWriteTables();
   let world = pinFaultsToOccurrences({ ...start, goal }, faults);
   for (const entry of listAcceptedEntries(session)) {
-    if (entry.at <= from || entry.at > until || omitted.some(({ seq }) => seq === entry.seq)) continue;
+    if (
+      entry.at <= from ||
+      entry.at > until ||
+      entry.seq > lastSeq ||
+      omitted.some(({ seq }) => seq === entry.seq)
+    )
+      continue;
     world = advanceWorld(world, entry.at, budget.visit, tables);
     budget.spend('command');
     if (world.goal.outcome === 'running') world = executeCommand(world, entry, tables).world;
   }
-  return advanceWorld(world, until, budget.visit, tables);
+  return advanceWorld(world, ms(until), budget.visit, tables);
 }
 
 /**
@@ -100,6 +119,7 @@ export function replayWithout(
       omitted,
       world,
       lostUserMs: lostUserMs(world),
+      until: world.now,
       isComplete: false,
     }
   );
@@ -107,18 +127,20 @@ export function replayWithout(
 
 function measureWithout(session: Session, omitted: readonly LogEntry[], budget: WorkBudget): OmissionReplay {
   const end = session.frame().world;
-  const world = replayUntil(session, omitted, end.now, budget);
+  const world = replayUntil(session, omitted, { at: end.now }, budget);
   const isComplete =
     achievesAsMuch(world, end) ||
     achievesAsMuch(advanceWorld(world, ms(end.now + GRACE_MS), budget.visit), end);
   const redirected = isComplete ? undefined : findRedirectedFault(world, end);
-  if (redirected === undefined) return { omitted, world, lostUserMs: lostUserMs(world), isComplete };
+  if (redirected === undefined)
+    return { omitted, world, lostUserMs: lostUserMs(world), until: end.now, isComplete };
   // The trainee's repairs now address the wrong node. From this fault on, count the actual downtime.
   const before = ms(redirected.at - 1);
-  const [replayed, actual] = [replayUntil(session, omitted, before, budget), session.worldAt(before)];
+  const [replayed, actual] = [replayUntil(session, omitted, { at: before }, budget), session.worldAt(before)];
   return {
     omitted,
     world: replayed,
+    until: before,
     lostUserMs: lostUserMs(replayed) + lostUserMs(end) - lostUserMs(actual),
     isComplete: omitted.every(({ at }) => at <= before) && achievesAsMuch(replayed, actual),
   };

@@ -25,16 +25,18 @@ export function directLoss(rows: readonly DowntimeCauseRow[], { seq, at }: LogEn
   );
 }
 
-/** Returns the accepted commands of the trainee or a script. Faults, answers and report entries are excluded. */
-export function listOwnActions(session: Session): readonly LogEntry[] {
-  return listAcceptedEntries(session).filter(
+/** Returns the accepted commands of the trainee, or of a script that stands in for one. */
+export const listOwnCommands = (session: Session): readonly LogEntry[] =>
+  listAcceptedEntries(session).filter(
     ({ actor, command }) =>
       actor !== 'instructor' &&
       isCommandAllowedForActor('trainee:local', command.type) &&
-      command.type !== 'answerProposal' &&
       !isIncidentCommand(command.type),
   );
-}
+
+/** Returns the commands that act on the system, which an answer to a proposal does not. */
+export const listOwnActions = (session: Session): readonly LogEntry[] =>
+  listOwnCommands(session).filter(({ command }) => command.type !== 'answerProposal');
 
 /** A technician's repair can leave work for the trainee, such as a new backup. The call is not the mistake. */
 export const isRepairCall = ({ command }: Pick<LogEntry, 'command'>): boolean =>
@@ -78,7 +80,13 @@ export function listSuspectActions(session: Session, { own, unsafeActs }: Conduc
   );
   const judged = listOwnOutages(world).map(({ seq }) => seq);
   const excluded = new Set([...judged, ...listStarts(world)]);
-  const others = withoutReferenceSteps(session, isIncidentWithinPar(session) ? [] : actions)
+  // The ledger charges an outage to the command that began it, although a later one can have prolonged it.
+  const prolongs = ({ at }: LogEntry) =>
+    blamed.some((one) => rows.some((row) => directLoss([row], one) > 0 && one.at <= at && at < row.toMs));
+  const others = withoutReferenceSteps(
+    session,
+    isIncidentWithinPar(session) ? actions.filter(prolongs) : actions,
+  )
     .filter((entry) => !excluded.has(entry.seq) && Number.isFinite(leadTime(entry)))
     .toSorted((a, b) => leadTime(a) - leadTime(b));
   return [...new Set([...blamed, ...others])].slice(0, MAX_ANALYZED_ACTIONS);

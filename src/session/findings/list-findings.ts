@@ -1,140 +1,228 @@
-import { getMedalLimits, type ScoreReport } from '#domain';
+// Proves, merges and sorts what the detectors propose. See ADR 0047.
 import { serializeCanonical } from '#kernel';
-import { getLevelActivity } from '../activities.ts';
-import { listMailLossCauses } from '../counterfactual/database-actions.ts';
-import { isRepairCall } from '../counterfactual/suspect-actions.ts';
-import { findLogEntry } from '../recorded-run.ts';
-import type { Session } from '../session-types.ts';
-import { createFinding } from './create-finding.ts';
-import type { Finding } from './finding-types.ts';
-import { listLostTime, listReplayedFindings, type Replays } from './lost-time.ts';
-import {
-  listMissedSteps,
-  listObstacles,
-  listOpenCauses,
-  listUndoneObjectives,
-  namesOnlyConsequence,
-} from './open-work.ts';
-import { withSharedSource } from './shared-source.ts';
-import { listYearFindings } from './year-findings.ts';
+import type { Mistake } from '../counterfactual/counterfactual-types.ts';
+import type { LogEntry, Moment } from '../counterfactual/replay-without.ts';
+import type { Task } from '../guides/guides.ts';
+import { toWeaknessProblem } from '../repairs/problems.ts';
+import { getFactKey, isTrue } from './facts.ts';
+import { getFindingId } from './finding-id.ts';
+import { type Candidate, type Claim, type Fact, type Finding, ranks } from './finding-types.ts';
+import { locateFinding } from './locate-finding.ts';
+import { detectLostTime, detectWrongDiagnosis, listExposures } from './lost-time.ts';
+import { detectOpenWork } from './open-work.ts';
+import { type Evidence, proveAny } from './prove-claim.ts';
+import type { RunHistory } from './run-history.ts';
+import { detectConduct, detectCorrections, isPassing } from './wrong-work.ts';
 
-function listConduct(session: Session, { dataLoss, assessment }: ScoreReport): readonly Finding[] {
-  const losses = (dataLoss ? listMailLossCauses(session) : []).map((loss) =>
-    createFinding({ kind: 'mailLoss', cause: loss.kind }, loss),
-  );
-  const acts = (assessment?.unsafeActs ?? []).map((act) =>
-    createFinding({ kind: 'unsafeAct', act }, findLogEntry(session, act.seq)),
-  );
-  const isUnexplained = dataLoss && losses.length === 0;
-  return [...losses, ...acts, ...(isUnexplained ? [createFinding({ kind: 'mailLoss', cause: null })] : [])];
+/** A candidate with its true claims, and with the action that it or they name. */
+interface Proven extends Candidate {
+  readonly claims: readonly Claim[];
+  /** Set for missing redundancy that neither the level began with nor users felt. Any other subject says more. */
+  readonly isIncidental: boolean;
 }
 
-const listWeaknesses = (session: Session, { assessment }: ScoreReport): readonly Finding[] =>
-  (assessment?.weaknesses ?? []).map(({ seq, ...weakness }) => {
-    const entry = findLogEntry(session, seq);
-    return createFinding({ kind: 'weakness', weakness }, entry && isRepairCall(entry) ? undefined : entry);
-  });
+/** Where several candidates describe one mistake, the first of these kinds names it. */
+const SPECIFICITY = [
+  'mailLoss',
+  'unsafeAct',
+  'wiring',
+  'cause',
+  'deadEnd',
+  'weakness',
+  'conflict',
+  'fault',
+  'damage',
+  'objective',
+  'repairOrder',
+  'step',
+];
 
-/** Lists the failed tests, after the preparation that came too late if there is one. */
-function listUnreadiness(session: Session, { assessment }: ScoreReport): readonly Finding[] {
-  const tests = (assessment?.failedTests ?? []).map(({ at, ...test }) =>
-    createFinding({ kind: 'failedTest', ...test }, { at }),
-  );
-  if (tests.length === 0) return [];
-  return [...listMissedSteps(session).filter(({ kind }) => kind === 'lateStep'), ...tests];
+/** Sorts a candidate without a remedy after all those with one. */
+const UNPLACED = 1e6;
+
+const getFact = ({ subject }: Candidate): Fact | undefined =>
+  subject.kind === 'fact' ? subject.fact : undefined;
+
+function getSpecificity(one: Proven): number {
+  if (one.isIncidental) return SPECIFICITY.indexOf(one.action ? 'damage' : 'step') + 0.5;
+  const index = SPECIFICITY.indexOf(getFact(one)?.kind ?? one.subject.kind);
+  return index < 0 ? SPECIFICITY.length : index;
 }
 
-const listMissedDeadlines = (session: Session, { assessment }: ScoreReport): readonly Finding[] =>
-  session
-    .frame()
-    .world.goal.objectives.flatMap(({ id, dueMs }) =>
-      dueMs !== undefined && assessment?.lateObjectives?.includes(id)
-        ? createFinding({ kind: 'missedDeadline', objective: id }, { at: dueMs })
-        : [],
+const listClaims = <Kind extends Claim['kind']>(group: readonly Proven[], kind: Kind) =>
+  group
+    .flatMap(({ claims }) => claims)
+    .filter((claim): claim is Extract<Claim, { kind: Kind }> => claim.kind === kind);
+
+/** Lists the steps that the claims advise, in the order in which Help takes them. */
+function listAdvice(group: readonly Proven[]): readonly Task[] {
+  const [first, ...others] = listClaims(group, 'fixes');
+  const claims = first ? [first, ...others.filter(({ moment }) => moment === first.moment)] : [];
+  const tasks = new Map(
+    claims.flatMap(({ steps }) => steps.flatMap(({ task }, index) => (task ? [[index, task] as const] : []))),
+  );
+  return [...tasks].toSorted(([a], [b]) => a - b).map(([, task]) => task);
+}
+
+function prove(candidates: readonly Candidate[], evidence: Evidence): readonly Proven[] {
+  const proven: Proven[] = [];
+  for (const candidate of candidates) {
+    const { needs = [], adds = [], yieldsTo } = candidate;
+    const claims: (Claim | undefined)[] = [];
+    if (yieldsTo && proven.some(yieldsTo)) continue;
+    if (!needs.every((some) => claims[claims.push(proveAny(some, evidence)) - 1])) continue;
+    const added = adds.map((some) =>
+      some.some((one) => claims.includes(one)) ? undefined : proveAny(some, evidence),
     );
-
-const listDiagnosis = ({ diagnosis }: ScoreReport): readonly Finding[] =>
-  diagnosis === undefined || diagnosis.grade === 'correct'
-    ? []
-    : [createFinding({ kind: 'wrongDiagnosis', diagnosis })];
-
-/** An action that lost mail, or was unsafe, is not reported again for its downtime. */
-function removeRepeats(findings: readonly Finding[]): readonly Finding[] {
-  const getKey = (one: Finding): string => {
-    if (one.kind === 'weakness' || one.kind === 'exposure') return `${one.id} ${one.weakness.subject}`;
-    if (one.kind === 'openProblem' && one.problem.kind === 'weakness')
-      return `${one.id} ${one.problem.subject}`;
-    const isAboutAction =
-      one.action !== null && one.kind !== 'undoneObjective' && one.kind !== 'unfixedCause';
-    return serializeCanonical(isAboutAction ? [one.at, one.action] : one);
-  };
-  const keys = findings.map(getKey);
-  return findings.filter((_, index) => keys.indexOf(keys[index] as string) === index);
-}
-
-function listRunFindings(session: Session, replays: Replays | null): readonly Finding[] {
-  const report = session.report();
-  const conduct = listConduct(session, report);
-  const causes = listOpenCauses(session);
-  const leftBehind = [...listUndoneObjectives(session, report), ...listWeaknesses(session, report)];
-  if (report.outcome === 'won') {
-    const unready = listUnreadiness(session, report);
-    const isSlow = report.assessment === undefined || getMedalLimits(report).downtime !== 'gold';
-    const lostTime = isSlow ? listLostTime(session, report, replays) : [];
-    const isUnexplained = isSlow && replays !== null && [...conduct, ...causes, ...lostTime].length === 0;
-    const steps = isUnexplained ? listMissedSteps(session) : [];
-    const diagnosis = isSlow && replays === null ? [] : listDiagnosis(report);
-    return removeRepeats([
-      ...conduct,
-      ...causes,
-      ...leftBehind,
-      // These say why the cluster was not ready.
-      ...lostTime.filter(({ kind }) => kind === 'exposure' || kind === 'repairOrder'),
-      ...unready,
-      ...listMissedDeadlines(session, report),
-      ...lostTime,
-      ...steps,
-      ...diagnosis,
-    ]);
+    const all = [...claims, ...added].filter((claim) => claim !== undefined);
+    const [seq] = all.find((claim) => claim.kind === 'caused' || claim.kind === 'cost')?.seqs ?? [];
+    const fact = getFact(candidate);
+    const isIncidental =
+      fact !== undefined &&
+      isPassing(fact) &&
+      !isTrue(evidence.run.start, fact) &&
+      all.every(({ kind }) => kind !== 'exposed');
+    proven.push({
+      ...candidate,
+      claims: all,
+      isIncidental,
+      action: candidate.action ?? evidence.run.findEntry(seq),
+    });
   }
-  const unmet = session.frame().world.goal.objectives.find(({ metAt }) => metAt === null);
-  const losses = unmet?.predicate.kind === 'mailRecovered' ? conduct.filter(({ action }) => action) : [];
-  if (replays === null) return removeRepeats([...losses, ...causes]);
-  // An action that led to a dead end and also lost mail, or was unsafe, is reported as that.
-  const explain = (one: Finding) =>
-    conduct.find(({ at, action }) => action !== null && at === one.at && action.type === one.action?.type) ??
-    one;
-  // An unfixed cause already says why the objectives are not met.
-  const obstacles = listObstacles(session, replays.wayOut)
-    .filter(({ kind }) => causes.length === 0 || kind === 'deadEnd')
-    .map(explain);
-  const reasons = [...losses, ...causes, ...obstacles.filter((one) => !namesOnlyConsequence(one))];
-  const others = [...conduct, ...leftBehind];
-  const lostTime = listLostTime(session, report, replays);
-  return removeRepeats([...reasons, ...others, ...lostTime, ...obstacles, ...listDiagnosis(report)]);
+  return proven;
 }
 
-/**
- * Lists the findings of a lab, case or year, the one that mattered most first (F1). What kept a run from being completed
- * precedes unsafe work, then unfinished work, and then downtime. Until `replays` are available, the list can be
- * shorter, but it never begins differently.
- */
-export function listFindings(session: Session, replays: Replays | null): readonly Finding[] {
-  const { score } = getLevelActivity(session.level);
-  if (score !== 'downtime') return score === 'year' ? listYearFindings(session.frame().world) : [];
-  return listRunFindings(session, replays).map((finding) => withSharedSource(session, finding));
+/** Candidates belong together if they share their fact, the weakness that led to it, or their remedy. */
+function listKeys(one: Proven): readonly string[] {
+  const causes = listClaims([one], 'exposed').flatMap(({ fact, weaknesses }) =>
+    fact ? weaknesses.map(toWeaknessProblem) : [],
+  );
+  const remedy = listAdvice([one]).at(-1)?.command;
+  return [
+    ...[getFact(one) ?? [], causes].flat().map(getFactKey),
+    ...(remedy ? [serializeCanonical(remedy)] : []),
+  ];
 }
 
-/**
- * Lists the findings, and then what added downtime without costing a medal. For a run in progress, it reveals no
- * cause and no step of the solution.
- */
-export function reviewActions(session: Session, replays: Replays | null): readonly Finding[] {
-  const report = session.report();
-  const { costly = [], exposures = [] } = replays === null ? {} : listReplayedFindings(session, replays);
-  const findings =
-    report.outcome === 'running'
-      ? [...listConduct(session, report), ...listWeaknesses(session, report)].filter(({ action }) => action)
-      : listFindings(session, replays);
-  return removeRepeats([...findings, ...costly, ...exposures.map((one) => withSharedSource(session, one))]);
+/** One action is one finding, and two actions never are (F7). */
+function merge(proven: readonly Proven[]): readonly (readonly Proven[])[] {
+  const groups: Proven[][] = [];
+  for (const one of proven.toSorted((a, b) => getSpecificity(a) - getSpecificity(b))) {
+    const keys = listKeys(one);
+    const isCompatible = (group: Proven[]) => !one.action || group.every(({ action }) => !action);
+    const group =
+      groups.find((others) => one.action && others.some(({ action }) => action === one.action)) ??
+      groups.find(
+        (others) => isCompatible(others) && others.flatMap(listKeys).some((key) => keys.includes(key)),
+      );
+    if (group) group.push(one);
+    else groups.push([one]);
+  }
+  const getOrder = (group: readonly Proven[]) =>
+    Math.min(...group.map((one) => one.position ?? UNPLACED + proven.indexOf(one)));
+  return groups.toSorted((a, b) => getOrder(a) - getOrder(b));
 }
+
+/** For an omission, practice begins where the step was due, or else after the trainee's last action. */
+function findRetryMoment(run: RunHistory, group: readonly Proven[], action: LogEntry | undefined): Moment {
+  const [{ subject, at }] = group as [Proven];
+  if (action) return run.momentBefore(action);
+  if (subject.kind === 'lateRepair') return run.momentAt(subject.fault.at);
+  if (subject.kind === 'waiting') return run.momentAt(at ?? 0);
+  const isDue = subject.kind === 'step' && ['missed', 'late', 'never'].includes(subject.state);
+  return (isDue && listClaims(group, 'fixes')[0]?.moment) || run.findLastAction(at);
+}
+
+function toFinding(run: RunHistory, group: readonly Proven[]): Finding {
+  const [lead] = group as [Proven];
+  const fact = getFact(lead);
+  const isOwnFact = (other: Fact) => fact !== undefined && getFactKey(other) === getFactKey(fact);
+  const action = group.find((one) => one.action)?.action;
+  const at = action?.at ?? group.find((one) => one.at !== undefined)?.at ?? null;
+  const isPast = fact !== undefined && !isTrue(run.end.world, fact);
+  const [fixedBy] = listClaims(group, 'fixed').find((claim) => isOwnFact(claim.fact))?.seqs ?? [];
+  const cost = listClaims(group, 'cost').at(-1);
+  const exposure = listClaims(group, 'exposed').find(({ userMs }) => userMs !== undefined);
+  const userMs = cost?.userMs ?? exposure?.userMs;
+  // What only shares a remedy with the subject does not follow from it.
+  const follows = (one: Proven) => (one.action ?? listClaims([one], 'exposed')[0]) !== undefined;
+  const facts = group
+    .filter(
+      (one) =>
+        follows(one) &&
+        !(one.isIncidental && ['damage', 'wiring', 'deadEnd'].includes(fact?.kind ?? lead.subject.kind)),
+    )
+    .flatMap((one) => getFact(one) ?? []);
+  const parts =
+    lead.subject.kind === 'step'
+      ? listClaims([lead], 'fixes').flatMap((claim) => ('deviation' in claim.fact ? claim.fact : []))
+      : [];
+  const isMistake = action !== undefined || group.some(({ isOpenWork }) => !isOpenWork);
+  const status = isMistake ? 'mistake' : run.hasBegunObjective ? 'unfinished' : 'notBegun';
+  const seen = fact ? listClaims([lead], 'holds')[0]?.moment : action && run.momentAfter(action);
+  const moment = seen ?? run.momentAt(at ?? run.end.at);
+  const finding: Finding = {
+    ...lead.subject,
+    id: `${isMistake ? '' : `${status}.`}${getFindingId(lead.subject, action?.command)}`,
+    rank: ranks.find((rank) => group.some((one) => one.rank === rank)) ?? 'note',
+    status,
+    at,
+    action: action?.command ?? null,
+    claims: group.flatMap(({ claims }) => claims),
+    related: run.log
+      .filter((entry) => entry !== action && cost?.seqs.includes(entry.seq))
+      .map(({ at, command }) => ({ at, command })),
+    consequences: [...new Map([...parts, ...facts].map((one) => [getFactKey(one), one])).values()].filter(
+      (one) => !isOwnFact(one) && isTrue(run.end.world, one),
+    ),
+    isPast,
+    correctedAt: isPast ? run.findEntry(fixedBy)?.at : undefined,
+    cost:
+      userMs === undefined
+        ? undefined
+        : {
+            userMs,
+            isAlone: Boolean(cost?.apartFrom.length),
+            weaknesses: cost ? [] : (exposure?.weaknesses ?? []),
+          },
+    advice: listAdvice(group),
+    restoresService: listClaims(group, 'fixes').some((claim) => claim.fact.kind === 'usersDown'),
+    retryFrom: findRetryMoment(run, group, action),
+  };
+  return { ...finding, scene: { moment, place: locateFinding(run.worldAt(moment), finding) } };
+}
+
+function getLoss(finding: Finding): number {
+  if (finding.kind === 'waiting') return finding.userMs;
+  return finding.cost?.userMs ?? (finding.kind === 'outage' ? (finding.excessUserMs ?? 0) : 0);
+}
+
+/** Within a rank, mistakes come first, then the larger loss, and then the order of Help's steps (F1). */
+const compare = (a: Finding, b: Finding): number =>
+  ranks.indexOf(a.rank) - ranks.indexOf(b.rank) ||
+  Number(b.status === 'mistake') - Number(a.status === 'mistake') ||
+  (a.rank === 'downtime' ? getLoss(b) - getLoss(a) : 0);
+
+/** Lists the findings of a lab or case, the one that mattered most first. */
+export function listRunFindings(evidence: Evidence, mistakes: readonly Mistake[]): readonly Finding[] {
+  const { run, spared } = evidence;
+  const candidates = [
+    ...detectConduct(run),
+    ...detectOpenWork(run, listExposures(spared)),
+    ...detectCorrections(run),
+    ...detectLostTime(run, mistakes, spared),
+    ...detectWrongDiagnosis(run),
+  ];
+  return merge(prove(candidates, evidence))
+    .map((group) => toFinding(run, group))
+    .toSorted(compare);
+}
+
+/** Keeps what a trainee may see of a run in progress: their own mistakes, but no cause and no step of the solution. */
+export const withoutAnswers = (findings: readonly Finding[], isCase: boolean): readonly Finding[] =>
+  findings
+    .filter((one) =>
+      one.action === null ? !isCase && one.cost : !['step', 'deadEnd', 'repairOrder'].includes(one.kind),
+    )
+    .filter((one) => one.kind !== 'fact' || one.isPast || !['cause', 'conflict'].includes(one.fact.kind))
+    .map((one) => ({ ...one, advice: [], consequences: [], restoresService: false }));

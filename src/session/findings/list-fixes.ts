@@ -1,91 +1,89 @@
-import { type Command, type IncidentCause, listFixableWeaknesses, listWeaknesses, type World } from '#domain';
-import { listUnfixedCauses } from '#domain/selectors';
-import { ms } from '#kernel';
-import { listOwnActions } from '../counterfactual/suspect-actions.ts';
-import { canPlanHelp } from '../help/availability.ts';
-import { matchSteps } from '../help/open-steps.ts';
-import { getWorldAtLogStart } from '../initial-world.ts';
-import {
-  isProblemPresent,
-  listFaultProblems,
-  type Problem,
-  previewRepair,
-  toWeaknessProblem,
-} from '../repairs/problems.ts';
-import type { Session } from '../session-types.ts';
+import { listFixableWeaknesses, listWeaknesses } from '#domain';
+import type { TimedCommand } from '../counterfactual/counterfactual-types.ts';
+import type { Moment } from '../counterfactual/replay-without.ts';
+import { replayUntil } from '../counterfactual/replay-without.ts';
+import { listFaultProblems, toWeaknessProblem } from '../repairs/problems.ts';
+import { isTrue, refineFact } from './facts.ts';
+import type { Claim, Fact, Scene } from './finding-types.ts';
+import { locateFact } from './locate-finding.ts';
+import { type Evidence, proveAny } from './prove-claim.ts';
+import { type RunHistory, toMoment } from './run-history.ts';
 
-/**
- * Something that was wrong at the time `at`, and that the trainee then fixed. `actions` are the trainee's
- * commands that match the solution's steps for the cause.
- */
-export type Fix = { readonly at: number } & (
-  | { readonly kind: 'cause'; readonly cause: string; readonly actions: readonly Command[] }
-  | { readonly kind: 'problem'; readonly problem: Problem }
-);
-
-/** Like `worldAt`, but an earlier time than the start gives the world without the commands given at the start. */
-export function getWorldAt(session: Session, at: number): World {
-  const start = getWorldAtLogStart(session);
-  return at < start.now ? start : session.worldAt(ms(at));
+/** Something that was wrong and that the trainee fixed. Each of the `actions` was needed for that (F6). */
+export interface Fix {
+  readonly fact: Fact;
+  readonly actions: readonly TimedCommand[];
+  readonly claims: readonly Claim[];
+  readonly scene: Scene;
 }
 
-function listFixedCauses(session: Session): readonly Fix[] {
-  const { world } = session.frame();
-  const steps = canPlanHelp(session) ? matchSteps(session) : [];
-  const open = listUnfixedCauses(world);
-  const times = listOwnActions(session).map(({ at }) => at);
-  // A service that Windows has restarted is not the trainee's repair.
-  const wasHandled = ({ occurredAt, fixedAt }: IncidentCause) =>
-    occurredAt !== null && times.some((at) => occurredAt <= at && at <= (fixedAt ?? at));
-  return (world.goal.incident?.causes ?? [])
-    .filter((cause) => cause.fixed.length > 0 && wasHandled(cause) && !open.includes(cause))
-    .flatMap(({ id, fixedAt }): Fix[] => {
-      const actions = steps.flatMap(({ cause, given }) => (cause?.id === id && given ? [given] : []));
-      return fixedAt === null ? [] : [{ kind: 'cause', cause: id, at: fixedAt - 1, actions }];
-    });
-}
+/** The most actions before a fix that are tested for being part of it. */
+const MAX_ACTIONS = 12;
 
-/** Lists the faults that ended after the trainee had responded to them. */
-function listHandledFaults(session: Session): readonly Fix[] {
-  const { events } = session.frame().world;
-  const actions = listOwnActions(session);
-  return events.flatMap((struck) => {
-    if (struck.type !== 'fault.struck') return [];
-    const { fault, hit } = struck.data;
-    const healed = events.findLast((one) => one.type === 'fault.healed' && one.data.fault === fault);
-    const { at } = struck;
-    if (healed === undefined || !actions.some((one) => at <= one.at && one.at <= healed.at)) return [];
-    return listFaultProblems(getWorldAt(session, at))
-      .filter((problem) => problem.kind === 'fault' && problem.hit === hit)
-      .map((problem): Fix => ({ kind: 'problem', problem, at }));
-  });
-}
-
-/** Lists the weaknesses that a lab began with, and that the trainee's actions removed. */
-function listRemovedWeaknesses(session: Session): readonly Fix[] {
-  const start = getWorldAtLogStart(session);
-  const actions = listOwnActions(session);
-  const last = actions.at(-1);
+/** Lists what there was to find, and from when: a case's causes, or else a lab's weaknesses and faults. */
+function listFindable(run: RunHistory): readonly (readonly [Fact, Moment])[] {
+  const { start, end } = run;
+  const first = run.momentAfter(undefined);
+  const since = (at: number) => (at <= start.now ? first : run.momentAt(at));
+  const causes = end.world.goal.incident?.causes.filter(({ fixed }) => fixed.length > 0);
+  if (causes)
+    return causes.flatMap(({ id, occurredAt }) =>
+      occurredAt === null ? [] : [[{ kind: 'cause', cause: id }, since(occurredAt)] as const],
+    );
   // A cluster that is still to be built has nothing to find.
-  if (start.cluster === null || last === undefined) return [];
-  const fixable = listFixableWeaknesses(start);
-  // Any other weakness can also disappear with its object, or repeat a fixable one for a part of the same device.
-  const others = listWeaknesses(start).filter((one) => {
-    if (fixable.some(({ subject }) => one.subject.split('/')[0] === subject)) return false;
-    const repair = previewRepair(start, toWeaknessProblem(one), start).next().value?.command;
-    return actions.some(({ command }) => command.type === repair?.type);
-  });
-  // The lab's own test can bring a weakness back.
-  const worlds = [session.frame().world, session.worldAt(last.at)];
-  return [...fixable, ...others]
-    .map(toWeaknessProblem)
-    .filter((problem) => worlds.some((world) => !isProblemPresent(world, problem)))
-    .map((problem) => ({ kind: 'problem', problem, at: start.now - 1 }));
+  const weaknesses =
+    start.cluster === null ? [] : [...listFixableWeaknesses(start), ...listWeaknesses(start)];
+  const faults = end.world.events.flatMap(({ type, at, data }) =>
+    (type === 'fault.struck' ? listFaultProblems(run.worldAt(since(at))) : [])
+      .filter((problem) => 'hit' in problem && 'hit' in data && problem.hit === data.hit)
+      .map((problem) => [problem, since(at)] as const),
+  );
+  return [...weaknesses.map((one) => [refineFact(start, toWeaknessProblem(one)), first] as const), ...faults];
 }
 
-/** Lists what the trainee found and fixed, in order (F3): a case's causes, or else a lab's weaknesses and faults. */
-export function listFixes(session: Session): readonly Fix[] {
-  const { world } = session.frame();
-  if (world.goal.incident !== undefined) return listFixedCauses(session).toSorted((a, b) => a.at - b.at);
-  return [...listRemovedWeaknesses(session), ...listHandledFaults(session)];
+function findFix(fact: Fact, since: Moment, evidence: Evidence): readonly Fix[] {
+  const { run, budget } = evidence;
+  const later = run.states.filter(({ logLength, at }) => logLength >= since.logLength && at >= since.at);
+  const onset = later.findIndex(({ world }) => isTrue(world, fact));
+  const index = later.findIndex(({ world }, at) => at > onset && !isTrue(world, fact));
+  const fixed = later[index];
+  if (fixed === undefined) return [];
+  const moment = toMoment(fixed);
+  const entries = later
+    .slice(1, index + 1)
+    .flatMap(({ action }) => action ?? [])
+    .slice(-MAX_ACTIONS);
+  // A change and its reversal are needless together, although the reversal alone cannot be left out.
+  let needless: typeof entries = [];
+  for (const entry of entries) {
+    const world = budget.attempt(() => replayUntil(run.session, [...needless, entry], moment, budget, true));
+    if (world && !isTrue(world, fact)) needless = [...needless, entry];
+  }
+  const needed = entries.flatMap((entry) => {
+    const claim =
+      !needless.includes(entry) && proveAny([{ kind: 'fixed', fact, moment, seqs: [entry.seq] }], evidence);
+    return claim ? { claim, action: { at: entry.at, command: entry.command } } : [];
+  });
+  const seen = later[Math.max(0, onset)] ?? fixed;
+  const scene = { moment: toMoment(seen), place: locateFact(seen.world, fact) };
+  return needed.length === 0
+    ? []
+    : [
+        {
+          fact,
+          actions: needed.map(({ action }) => action),
+          claims: needed.map(({ claim }) => claim),
+          scene,
+        },
+      ];
+}
+
+/** Lists what the trainee found and fixed, in the order of the fixes (F3). One repair is listed once. */
+export function listFixes(evidence: Evidence): readonly Fix[] {
+  const fixes = listFindable(evidence.run).flatMap(([fact, since]) => findFix(fact, since, evidence));
+  const getSeq = ({ claims }: Fix) =>
+    Math.max(...claims.flatMap((claim) => ('seqs' in claim ? claim.seqs : [])));
+  const isRepeat = (fix: Fix) =>
+    fix.fact.kind !== 'cause' && fixes.find((one) => getSeq(one) === getSeq(fix)) !== fix;
+  return fixes.filter((fix) => !isRepeat(fix)).toSorted((a, b) => getSeq(a) - getSeq(b));
 }

@@ -1,4 +1,4 @@
-import type { CauseKind, Command, DeviceId, FaultId, WeaknessId, World } from '#domain';
+import type { CauseKind, Command, FaultId, WeaknessId, World } from '#domain';
 import {
   findDeviceByName,
   findGroupByName,
@@ -11,18 +11,8 @@ import {
   listCauseComponents,
 } from '#domain/selectors';
 import { isRecord } from '#kernel';
-import { type Problem, previewRepair, toWeaknessProblem } from '../repairs/problems.ts';
-import type { Finding } from './finding-types.ts';
-
-/** Where to look: at a device in the rack, or at the node, group, resource or network with this ID in the console. */
-export type Place =
-  | {
-      readonly view: 'rack';
-      readonly device: DeviceId;
-      readonly part: string | null;
-      readonly isPowerButton: boolean;
-    }
-  | { readonly view: 'console'; readonly id: string };
+import { type Problem, previewRepair } from '../repairs/problems.ts';
+import type { Fact, Finding, Place } from './finding-types.ts';
 
 /** The names that a finding or a fix refers to, the most specific first, and a command that acts on them. */
 interface Subject {
@@ -58,47 +48,22 @@ function getCauseSubject({ goal }: World, id: string | undefined): Subject {
   return { names: cause ? listCauseComponents(cause) : [], command: null, kind: cause?.kind ?? '' };
 }
 
+function getFactSubject(world: World, fact: Fact): Subject {
+  if (fact.kind === 'cause') return getCauseSubject(world, fact.cause);
+  if (fact.kind === 'wiring') return { names: [fact.subject], command: null, kind: 'singlePath' };
+  return 'subject' in fact || 'hit' in fact ? getProblemSubject(world, fact) : { names: [], command: null };
+}
+
 function getSubject(world: World, finding: Finding): Subject {
-  switch (finding.kind) {
-    case 'weakness':
-    case 'exposure':
-      return getProblemSubject(world, toWeaknessProblem(finding.weakness));
-    case 'openProblem': {
-      const subject = getProblemSubject(world, finding.problem);
-      // The step names the port, and the problem only its device.
-      return {
-        ...subject,
-        names: [
-          ...listNames(finding.step).filter((name) => name.startsWith(`${subject.names[0]}/`)),
-          ...subject.names,
-        ],
-      };
-    }
-    case 'unfixedCause':
-      return { ...getCauseSubject(world, finding.cause), command: finding.step };
-    case 'undoneObjective':
-      return { names: listNames(finding.part?.params), command: null };
-    case 'missingPart':
-      return { names: listNames(finding.part.params), command: finding.step };
-    case 'omittedStep':
-    case 'slowRecovery':
-    case 'repairOrder':
-    case 'lateStep':
-      return { names: [], command: finding.step };
-    case 'lateRepair':
-      return { names: listNames(finding.fault.data), command: null };
-    case 'failedTest':
-      return { names: [world.entities.fault[finding.fault as FaultId]?.hit ?? ''], command: null };
-    case 'waiting':
-    case 'wrongDiagnosis': {
-      const root = world.goal.incident?.causes.findLast(
-        (one) => one.role === 'root' && one.occurredAt !== null,
-      );
-      return getCauseSubject(world, root?.id);
-    }
-    default:
-      return { names: [], command: null };
-  }
+  const root = world.goal.incident?.causes.findLast((one) => one.role === 'root' && one.occurredAt !== null);
+  if (finding.kind === 'waiting' || finding.kind === 'wrongDiagnosis')
+    return getCauseSubject(world, root?.id);
+  if (finding.kind === 'fact' && finding.part === undefined) return getFactSubject(world, finding.fact);
+  if (finding.kind === 'failedTest')
+    return { names: [world.entities.fault[finding.fault as FaultId]?.hit ?? ''], command: null };
+  const named =
+    finding.kind === 'lateRepair' ? finding.fault.data : 'part' in finding && finding.part?.params;
+  return { names: listNames(named), command: null };
 }
 
 function findInRack(world: World, names: readonly string[], isPowerButton = false): Place | undefined {
@@ -146,11 +111,11 @@ function locate(world: World, subject: Subject): Place | null {
 /** Returns the equipment or cluster object that a finding concerns (F3). `world` is the state at its moment. */
 export function locateFinding(world: World, finding: Finding): Place | null {
   const subject = getSubject(world, finding);
-  return locate(world, { ...subject, command: finding.action ?? subject.command });
+  const command = finding.action ?? finding.advice?.at(-1)?.command ?? subject.command;
+  // A command names the port, and a fact only its device.
+  const ports = listNames(command).filter((name) => name.startsWith(`${subject.names[0]}/`));
+  return locate(world, { ...subject, names: [...ports, ...subject.names], command });
 }
 
-export const locateProblem = (world: World, problem: Problem): Place | null =>
-  locate(world, getProblemSubject(world, problem));
-
-export const locateCause = (world: World, cause: string): Place | null =>
-  locate(world, getCauseSubject(world, cause));
+export const locateFact = (world: World, fact: Fact): Place | null =>
+  locate(world, getFactSubject(world, fact));

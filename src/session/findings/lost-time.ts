@@ -1,22 +1,33 @@
-// Finds what a run's avoidable downtime was due to.
-import { isWithinMargin, medalMargins, type ScoreReport } from '#domain';
-import type { RunAnalysis } from '../counterfactual/analyze-run.ts';
-import { USER_MINUTE } from '../counterfactual/counterfactual-types.ts';
+// Detects what a run's avoidable downtime, failed tests and wrong diagnosis were due to.
+import {
+  type DomainEvent,
+  getMedalLimits,
+  isWithinMargin,
+  medalMargins,
+  type ScoreReport,
+  type World,
+} from '#domain';
+import { lostUserMs } from '#domain/selectors';
+import {
+  type CounterfactualList,
+  type Mistake,
+  USER_MINUTE,
+} from '../counterfactual/counterfactual-types.ts';
 import { explainsExcessDowntime } from '../counterfactual/find-mistakes.ts';
 import { findLateRepair } from '../counterfactual/outage-reasons.ts';
-import { listOwnActions } from '../counterfactual/suspect-actions.ts';
-import { findLogEntry } from '../recorded-run.ts';
+import type { Moment } from '../counterfactual/replay-without.ts';
+import { isSameAction, type Task } from '../guides/guides.ts';
+import { findDueTime, type RunStep, resolveStep } from '../help/open-steps.ts';
+import { listDeclaredClues } from '../locate-clues.ts';
+import { toWeaknessProblem } from '../repairs/problems.ts';
 import { sumLoss } from '../scoring/allowances.ts';
-import type { Session } from '../session-types.ts';
-import { createFinding } from './create-finding.ts';
-import type { Finding } from './finding-types.ts';
-import { findWrongRepairOrder } from './repair-order.ts';
-
-/** The results of a run's replays. */
-export type Replays = Pick<RunAnalysis, 'mistakes' | 'spared' | 'wayOut'>;
+import { isTrue, refineFact } from './facts.ts';
+import type { Candidate, Claim, Subject } from './finding-types.ts';
+import { holds, type RunHistory } from './run-history.ts';
+import { WayOut } from './way-out.ts';
 
 /** Lists the avoidable outages if together they exceed the margin for gold. */
-export function listAvoidableOutages({ assessment }: ScoreReport) {
+export function listAvoidableOutages({ assessment }: Pick<ScoreReport, 'assessment'>) {
   const avoidable = assessment?.downtime?.avoidable ?? [];
   return sumLoss(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
 }
@@ -27,77 +38,225 @@ export const listDecisiveOverdueIncidents = ({ assessment, lostUserMs, floorUser
     ? (assessment?.downtime?.overdue ?? [])
     : [];
 
-/** Says why users waited for the trainee, if that accounts for most of a completed run's downtime above par. */
-function findWaiting(session: Session, report: ScoreReport): Finding | null {
+export const listExposures = (spared: CounterfactualList) =>
+  spared.find((one) => one.weakness === 'all')?.parts ?? [];
+
+function detectOutages(
+  run: RunHistory,
+  mistakes: readonly Mistake[],
+  rank: Candidate['rank'],
+): readonly Candidate[] {
+  const costly = mistakes.filter(({ lostUserMinutes, without }) => without < lostUserMinutes);
+  const toSeqs = (one: Mistake) =>
+    [one, ...(one.together ?? [])].flatMap(
+      ({ command }) => run.log.find((entry) => entry.command === command)?.seq ?? [],
+    );
+  return costly.flatMap((mistake): Candidate | [] => {
+    const seqs = toSeqs(mistake);
+    const action = run.findEntry(seqs[0]);
+    const excessUserMs = (mistake.lostUserMinutes - mistake.without) * USER_MINUTE;
+    const isRequired = action !== undefined && run.isSolutionStep(action);
+    const how = mistake.outage === 'needless' && isRequired ? 'sideEffect' : mistake.outage;
+    if (how) return { subject: { kind: 'outage', how, excessUserMs }, rank, action };
+    const isNeedless = run.assessment?.downtime?.avoidable.some(({ seq }) => seq === action?.seq);
+    if (!isNeedless && isRequired) return [];
+    // A later mistake can overlap an outage, and so hide its cost.
+    const later = costly
+      .filter((one) => !one.outage)
+      .map(toSeqs)
+      .filter(([first = 0]) => first > Math.max(...seqs))
+      .flat();
+    const claims = [later, []].map((apartFrom): Claim => ({ kind: 'cost', seqs, apartFrom }));
+    const needs = [claims.slice(-1)];
+    return {
+      subject: { kind: 'outage', how: isRequired ? 'sideEffect' : isNeedless ? 'needless' : 'prolonged' },
+      rank,
+      needs,
+      adds: later.length > 0 ? [claims.slice(0, 1)] : [],
+    };
+  });
+}
+
+function detectExposures(
+  run: RunHistory,
+  spared: CounterfactualList,
+  rank: Candidate['rank'],
+): readonly Candidate[] {
+  const all = listExposures(spared);
+  return all.map((one): Candidate => {
+    const moment = run.momentAt(one.outage - 1);
+    const fact = refineFact(run.worldAt(moment), toWeaknessProblem(one));
+    // Some weaknesses cost downtime only together.
+    const costs = [[one], all].map((weaknesses): Claim => ({ kind: 'exposed', weaknesses }));
+    const adds = [run.blame(fact, moment), run.credit(fact, moment)];
+    const isOpenWork = !run.isWon && isTrue(run.end.world, fact);
+    // The task does not ask for a fix that its solution omits, or for one that would undo its step.
+    const [origin] = run.listActionsBefore(fact, moment);
+    const isAside =
+      run.isInSolution(fact, -1) || (origin?.at === one.since && run.isSolutionStep(origin) && !run.isWon);
+    return {
+      subject: { kind: 'fact', fact },
+      rank: isAside ? 'note' : rank,
+      needs: [holds(fact, moment), costs],
+      adds,
+      at: moment.at,
+      isOpenWork,
+    };
+  });
+}
+
+/** Claims that the run has less downtime if Help takes over at a moment, and that it needs this step for that. */
+function adviseSooner(run: RunHistory, step: RunStep, moment: Moment, toSubject: (task: Task) => Subject) {
+  const way = WayOut.find(run, moment);
+  const index =
+    way?.steps.findIndex(({ command }) => isSameAction(resolveStep(run.end.world, step), command)) ?? -1;
+  if (!way || index < 0) return [];
+  const fact = { kind: 'downtime', userMs: lostUserMs(way.worlds.at(-1) as World) + USER_MINUTE } as const;
+  if (fact.userMs > lostUserMs(run.end.world)) return [];
+  return [
+    {
+      subject: toSubject(way.getTask(index)),
+      rank: 'readiness',
+      needs: [way.advise(index, fact)],
+    } as const,
+  ];
+}
+
+/** Finds a call that kept the technician from the repair with which the reference solution begins. */
+function detectRepairOrder(run: RunHistory): readonly Candidate[] {
+  const [step] = run.steps;
+  const action = run.states.find(({ action }) => action?.command.type === 'callTechnician')?.action;
+  if (
+    step?.command.type !== 'callTechnician' ||
+    action === undefined ||
+    isSameAction(step.command, action.command)
+  )
+    return [];
+  const hadToWait = step.given !== undefined && (findDueTime(run.end.world, step) ?? Infinity) <= action.at;
+  const found = hadToWait
+    ? adviseSooner(run, step, run.momentBefore(action), () => ({ kind: 'repairOrder' }))
+    : [];
+  return found.map((one) => ({ ...one, action }));
+}
+
+/** Finds the first step that the trainee took only after a failure for which it would have prepared the cluster. */
+function detectLateStep(run: RunHistory): readonly Candidate[] {
+  const { world } = run.end;
+  const outages = world.events.filter(({ type, cause }) => type === 'users.lost' && cause.kind === 'fault');
+  for (const [index, step] of run.steps.entries()) {
+    const dueAt = findDueTime(world, { ...step, untilObjective: null }) ?? Infinity;
+    // The solution itself takes the step only after these faults.
+    const awaited = run.steps.slice(0, index + 1).map(({ follows }) => follows);
+    const isOwnFault = ({ cause }: DomainEvent) =>
+      cause.kind === 'fault' && [step.fault, step.cause?.fault, ...awaited].some((id) => id === cause.fault);
+    const givenAt = run.findEntry(step.givenSeq)?.at ?? 0;
+    const outage = outages.findLast((one) => dueAt < one.at && one.at < givenAt && !isOwnFault(one));
+    if (outage === undefined) continue;
+    const found = adviseSooner(run, step, run.momentAt(dueAt), (task) => ({
+      kind: 'step',
+      task,
+      state: 'late',
+    }));
+    return found.map((one) => ({ ...one, at: outage.at - 1 }));
+  }
+  return [];
+}
+
+/** Finds where the trainee left the solution: an action that cost downtime, or else a step that would have saved it. */
+function detectDeparture(run: RunHistory): readonly Candidate[] {
+  const last = run.findDeparture();
+  const { action } = run.states[run.states.indexOf(last) + 1] ?? {};
+  const step =
+    run.steps[run.steps.findIndex(({ givenSeq }) => givenSeq && givenSeq === last.action?.seq) + 1];
+  const costs: readonly Claim[] =
+    action && !run.isSolutionStep(action) ? [{ kind: 'cost', seqs: [action.seq], apartFrom: [] }] : [];
+  const skipped = step
+    ? adviseSooner(run, step, run.momentAfter(last.action), (task) => ({
+        kind: 'step',
+        task,
+        state: 'never',
+      }))
+    : [];
+  return [
+    { subject: { kind: 'outage', how: 'prolonged' }, rank: 'downtime', needs: [costs] },
+    ...skipped.map((one) => ({ ...one, yieldsTo: ({ subject }: Candidate) => subject.kind === 'outage' })),
+  ];
+}
+
+/** Says why users waited for the trainee, if that accounts for most of the downtime above par. */
+function detectWaiting({ session, end: { world } }: RunHistory, report: ScoreReport): readonly Candidate[] {
   const userMs = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
-  const excess = report.lostUserMs - (report.floorUserMs ?? 0);
-  if (userMs <= excess / 2 || report.outcome === 'lost') return null;
+  if (userMs <= (report.lostUserMs - (report.floorUserMs ?? 0)) / 2) return [];
   const late = findLateRepair(session);
-  const { goal, ledger } = session.frame().world;
-  const [longest] = ledger.entries
+  if (late)
+    return [{ subject: { kind: 'lateRepair', fault: late.fault }, rank: 'downtime', at: late.nextFaultAt }];
+  const [longest] = world.ledger.entries
     .filter(({ kind }) => kind === 'diagnosis')
     .toSorted((a, b) => b.to - b.from - (a.to - a.from));
-  const moment = longest && { at: Math.max(0, longest.from) };
-  return late === undefined
-    ? createFinding({ kind: 'waiting', userMs, isCase: goal.incident !== undefined }, moment)
-    : createFinding({ kind: 'lateRepair', fault: late.fault }, { at: late.nextFaultAt });
+  const during = world.goal.incident === undefined ? 'lab' : 'case';
+  return [
+    {
+      subject: { kind: 'waiting', userMs, during },
+      rank: 'downtime',
+      at: longest && Math.max(0, longest.from),
+    },
+  ];
 }
 
-/** Lists the actions and the weaknesses without which a replay has less downtime. */
-export function listReplayedFindings(session: Session, { mistakes, spared }: Replays) {
-  const isOwnOutage = (outage: number) => listOwnActions(session).some(({ at }) => at === outage);
-  const costly = mistakes
-    .filter(({ lostUserMinutes, without }) => without < lostUserMinutes)
-    .map((one) =>
-      createFinding({ kind: 'costlyAction', userMs: (one.lostUserMinutes - one.without) * USER_MINUTE }, one),
+export function detectLostTime(
+  run: RunHistory,
+  mistakes: readonly Mistake[],
+  spared: CounterfactualList,
+): readonly Candidate[] {
+  const report = run.session.report();
+  const { failedTests = [], lateObjectives = [] } = run.assessment ?? {};
+  const isSlow = !run.isWon || report.assessment === undefined || getMedalLimits(report).downtime !== 'gold';
+  const rank = isSlow ? 'downtime' : 'note';
+  // These say why the cluster was not ready.
+  const reason = failedTests.length > 0 ? 'readiness' : rank;
+  const outages = detectOutages(run, mistakes, reason);
+  const exposures = detectExposures(run, spared, reason);
+  const tests = failedTests.map(
+    ({ at, ...test }): Candidate => ({ subject: { kind: 'failedTest', ...test }, rank: 'readiness', at }),
+  );
+  const deadlines = run.end.world.goal.objectives
+    .filter(({ id }) => lateObjectives.includes(id))
+    .map(
+      ({ id, dueMs }): Candidate => ({
+        subject: { kind: 'missedDeadline', due: id },
+        rank: 'handover',
+        at: dueMs,
+      }),
     );
-  const exposures = (spared.find((one) => one.weakness === 'all')?.parts ?? []).map(
-    ({ weakness, subject, since, outage }) =>
-      createFinding(
-        { kind: 'exposure', weakness: { weakness, subject }, isInitial: since <= 0 && !isOwnOutage(outage) },
-        { at: Math.max(0, outage - 1) },
-      ),
+  const found = [...exposures, ...outages, ...deadlines];
+  if (!run.isWon) return found;
+  if (!isSlow) return [...found, ...(tests.length > 0 ? detectLateStep(run) : []), ...tests];
+  const overdue = listDecisiveOverdueIncidents(report).map(
+    ({ at, userMs }): Candidate => ({ subject: { kind: 'waiting', userMs, during: 'incident' }, rank, at }),
   );
-  return { costly, exposures };
+  const { without = Infinity } = spared.find(({ weakness }) => weakness === 'all') ?? {};
+  const isExplained =
+    explainsExcessDowntime(mistakes[0], report) ||
+    without * USER_MINUTE <= (report.floorUserMs ?? 0) + medalMargins.graceUserMs.gold;
+  const waiting = overdue.length > 0 || isExplained ? overdue : detectWaiting(run, report);
+  const isUnexplained = [...exposures, ...outages, ...waiting].every((one) => one.rank === 'note');
+  const late = isUnexplained || tests.length > 0 ? detectLateStep(run) : [];
+  const skipped = isUnexplained && late.length === 0 ? detectDeparture(run) : [];
+  return [...detectRepairOrder(run), ...found, ...late, ...tests, ...waiting, ...skipped];
 }
 
-function listIncidentFindings(session: Session, report: ScoreReport, replays: Replays) {
-  const { costly, exposures } = listReplayedFindings(session, replays);
-  const order = findWrongRepairOrder(session);
-  if (order !== null) return [order, ...costly, ...exposures];
-  if (explainsExcessDowntime(replays.mistakes[0], report)) return [...costly, ...exposures];
-  const all = replays.spared.find(({ weakness }) => weakness === 'all');
-  // If the weaknesses account for the whole excess, users did not wait for the trainee.
-  if (
-    all !== undefined &&
-    all.without * USER_MINUTE <= (report.floorUserMs ?? 0) + medalMargins.graceUserMs.gold
-  )
-    return [...exposures, ...costly];
-  return [...exposures, ...[findWaiting(session, report) ?? []].flat(), ...costly];
-}
-
-/**
- * Lists the findings about downtime, those for the larger excess first. Without `replays`, the list ends where
- * they would be needed.
- */
-export function listLostTime(
-  session: Session,
-  report: ScoreReport,
-  replays: Replays | null,
-): readonly Finding[] {
-  const avoidable = listAvoidableOutages(report);
-  const own = avoidable.map(({ seq, userMs, isOverrun }) =>
-    createFinding({ kind: 'ownOutage', isOverrun, userMs }, findLogEntry(session, seq)),
-  );
-  const overdue = listDecisiveOverdueIncidents(report).map(({ at, userMs }) =>
-    createFinding({ kind: 'overdueIncident', userMs }, { at }),
-  );
-  if (overdue.length > 0) return [...own, ...overdue];
-  const { userMs = 0, parUserMs = 0 } = report.assessment?.downtime?.incident ?? {};
-  const isOwnFirst = (avoidable[0]?.userMs ?? 0) >= userMs - parUserMs;
-  if (replays === null) return isOwnFirst ? own : [];
-  const incident = listIncidentFindings(session, report, replays).filter(
-    ({ action }) => action === null || own.every((one) => one.action !== action),
-  );
-  return isOwnFirst ? [...own, ...incident] : [...incident, ...own];
+/** The advice names the kind of evidence that the level's root cause has. */
+export function detectWrongDiagnosis({ session, end: { world } }: RunHistory): readonly Candidate[] {
+  const { grade = 'correct' } = session.report().diagnosis ?? {};
+  const kinds = (world.goal.incident?.causes ?? [])
+    .filter(({ role, occurredAt }) => role === 'root' && occurredAt !== null)
+    .flatMap(({ id }) => listDeclaredClues(session.level, id).map(({ kind }) => kind));
+  const evidence = /^(event|clusterLog)$/.test(kinds[0] ?? '')
+    ? 'logs'
+    : /Led$|Light$|Port$/.test(kinds[0] ?? '')
+      ? 'lights'
+      : 'tools';
+  return grade === 'correct'
+    ? []
+    : [{ subject: { kind: 'wrongDiagnosis', grade, evidence }, rank: 'diagnosis' }];
 }

@@ -1,204 +1,240 @@
-// Finds what a run has left undone, with the same analyses that Help uses.
-import type { Command, DomainEvent, ScoreReport, World } from '#domain';
+// Detects what is still wrong or open at the end of a run, with the steps that Help would take.
+import type { Cause } from '#domain';
 import {
+  countUsersDown,
   isObjectiveUnlocked,
   listNeglectedCauses,
   listRedundancyWeaknesses,
   listVisibleMissingParts,
-  type MissingPart,
-  type MissingPartCode,
 } from '#domain/selectors';
-import { canPlanHelp } from '../help/availability.ts';
-import {
-  findDueTime,
-  isStepDone,
-  listConflicts,
-  listRoutes,
-  matchSteps,
-  type RunStep,
-  resolveStep,
-} from '../help/open-steps.ts';
-import { getWorldAtLogStart } from '../initial-world.ts';
-import { findLogEntry } from '../recorded-run.ts';
-import {
-  isProblemPresent,
-  listDamage,
-  listFaultProblems,
-  type Problem,
-  toWeaknessProblem,
-} from '../repairs/problems.ts';
-import type { Session } from '../session-types.ts';
-import { createFinding } from './create-finding.ts';
-import type { Finding } from './finding-types.ts';
-import { getWorldAt } from './list-fixes.ts';
-import type { WayOut } from './way-out.ts';
+import type { ExistingWeakness } from '../counterfactual/counterfactual-types.ts';
+import { getGuide, isEquivalent, isSameAction } from '../guides/guides.ts';
+import { resolveStep } from '../help/open-steps.ts';
+import { isUndoAllowed } from '../help/plan-help.ts';
+import { findFirstMatch, listReturnPoints } from '../help/return-points.ts';
+import { listDamage, toWeaknessProblem } from '../repairs/problems.ts';
+import { isSameAs, isTrue, refineFact } from './facts.ts';
+import type { Candidate, Claim, Fact } from './finding-types.ts';
+import { holds, type RunHistory } from './run-history.ts';
+import { WayOut } from './way-out.ts';
+import { listOwnFacts } from './wrong-work.ts';
 
-/** These say that users or nodes are down, which follows from a mistake and does not name it (F5). */
-const CONSEQUENCES: readonly MissingPartCode[] = [
-  'risk',
-  'mailboxesDismounted',
-  'usersAffected',
-  'groupOffline',
-  'evsDown',
-  'nodesUp',
-  'noQuorum',
-];
+/** The most steps of the solution that are tested for being the one at which the run stopped, or a skipped one. */
+const MAX_OPEN_STEPS = 4;
 
-const isConsequence = ({ code }: MissingPart): boolean => CONSEQUENCES.includes(code);
+const INCOMPLETE: Fact = { kind: 'objective', objective: null };
+const USERS_DOWN: Fact = { kind: 'usersDown' };
 
-/** Whether a finding says only what followed, so that one that names the mistake should precede it. */
-export const namesOnlyConsequence = (finding: Finding): boolean =>
-  finding.kind === 'missingPart' && isConsequence(finding.part);
+/** A fact at the end of the run, and the command to which the engine attributes it. */
+type Suspected = readonly [fact: Fact, seq?: number | undefined];
 
-/** Returns a function that finds the first step of the solution that the run lacks. */
-function createStepFinder(session: Session): (matches: (step: RunStep) => boolean) => Command | null {
-  const { world } = session.frame();
-  let open: readonly RunStep[] | undefined;
-  return (matches) => {
-    open ??= canPlanHelp(session) ? (listRoutes(world, matchSteps(session))[0] ?? []) : [];
-    const [first = null, second] = open
-      .filter((one) => one.given === undefined && matches(one))
-      .map((step) => resolveStep(world, step));
-    // Unplugging a cable that is to be moved is only half of a repair.
-    return first?.type === 'disconnectCable' && second?.type === 'connectCable' ? second : first;
+const toSeq = (cause: Cause | null) => (cause?.kind === 'command' ? cause.seq : undefined);
+
+const findCurrentObjective = ({ end: { world } }: RunHistory) =>
+  world.goal.objectives.find((one) => one.metAt === null && isObjectiveUnlocked(world, one));
+
+/** Lists what the verdict holds against the run. */
+function listLeftBehind({ end: { world }, assessment }: RunHistory): readonly Suspected[] {
+  const undone = world.goal.objectives.filter(({ id }) => assessment?.undoneObjectives.includes(id));
+  return [
+    ...listNeglectedCauses(world).map(
+      ({ id, lapse }): Suspected => [{ kind: 'cause', cause: id }, toSeq(lapse)],
+    ),
+    ...undone.map(({ id, lapse }): Suspected => [{ kind: 'objective', objective: id }, toSeq(lapse)]),
+    ...(assessment?.weaknesses ?? []).map((one): Suspected => [toWeaknessProblem(one), one.seq]),
+  ];
+}
+
+/** Lists what else is wrong with a run that was not completed: what Help repairs, and what a lab began with. */
+function listObstacles(run: RunHistory, way: WayOut | null): readonly Fact[] {
+  const { world } = run.end;
+  const repaired =
+    way?.steps.flatMap(({ purpose }) => (purpose.kind === 'repair' ? purpose.problem : [])) ?? [];
+  const needsRedundancy =
+    findCurrentObjective(run)?.predicate.kind === 'redundancyRestored' && !world.goal.incident;
+  const gaps = needsRedundancy ? listRedundancyWeaknesses(run.start).map(toWeaknessProblem) : [];
+  const stopped = countUsersDown(world) > 0 ? listDamage(world, ['groupStopped', 'storeDismounted']) : [];
+  // The lab's own failure only exposed the gaps.
+  const others = gaps.some((fact) => isTrue(world, fact))
+    ? repaired.filter(({ kind }) => kind !== 'fault')
+    : repaired;
+  return [...listOwnFacts(run, run.end), ...others, ...gaps, ...stopped].filter((fact) =>
+    isTrue(world, fact),
+  );
+}
+
+function toCandidate(
+  run: RunHistory,
+  way: WayOut | null,
+  [found, seq]: Suspected,
+  exposures: readonly ExistingWeakness[],
+): Candidate {
+  const { end, assessment } = run;
+  const fact = refineFact(end.world, found);
+  const steps = way?.listFixingSteps(fact) ?? [];
+  const [first] = steps;
+  const objective = end.world.goal.objectives.find(
+    ({ id }) => fact.kind === 'objective' && id === fact.objective,
+  );
+  // An earlier mistake can be the reason for which something has stopped.
+  const isDamage = fact.kind === 'damage';
+  const earlier = isDamage ? [...(assessment?.weaknesses ?? []), ...(assessment?.unsafeActs ?? [])] : [];
+  const exposed = (
+    isDamage ? [...exposures.map((one) => [one]), ...(exposures.length > 1 ? [exposures] : [])] : []
+  ).map((weaknesses): Claim => ({ kind: 'exposed', weaknesses, fact }));
+  const origin =
+    fact.kind === 'fault'
+      ? []
+      : [...run.blame(fact, end, [seq, ...earlier.map((one) => one.seq)]), ...exposed];
+  const fix = steps.flatMap((index) => way?.advise(index, fact) ?? []);
+  const isNeeded = first !== undefined && way?.isNeededToComplete(first);
+  // Work that is half done leaves much behind, so that counts only with its origin or its remedy.
+  const isCertain = run.isWon || fact.kind === 'cause' || fact.kind === 'objective';
+  // Something that differs from the solution is wrong only if it has to be changed.
+  const reasons = fact.kind === 'conflict' ? [fix] : isCertain ? [] : [[...origin, ...fix]];
+  return {
+    subject: { kind: 'fact', fact, part: objective && listVisibleMissingParts(end.world, objective)[0] },
+    rank: !run.isWon && (isNeeded || ('deviation' in fact && origin.length > 0)) ? 'obstacle' : 'handover',
+    needs: [holds(fact, end), ...reasons],
+    adds: [origin, fix, way && isNeeded && !run.isWon ? way.advise(first, USERS_DOWN) : []],
+    position: first,
+    isOpenWork: !run.isWon,
   };
 }
 
-/** Whether a command names the device or object that has a problem. */
-function concerns(command: Command, problem: Problem): boolean {
-  const getObject = (name: unknown) => String(name).split('/')[0];
-  const object = getObject(problem.kind === 'fault' ? problem.hit : problem.subject);
-  return Object.values(command).some((value) => getObject(value) === object);
-}
-
-/** Lists the weaknesses and faults behind missing redundancy. Those that the level began with come first. */
-function listRedundancyProblems(session: Session, world: World): readonly Problem[] {
-  const weaknesses = listRedundancyWeaknesses(world).map(toWeaknessProblem);
-  const initial = weaknesses.filter((one) => isProblemPresent(getWorldAtLogStart(session), one));
-  const faults = world.goal.incident === undefined ? listFaultProblems(world) : [];
-  return initial.length > 0 || faults.length === 0 ? [...new Set([...initial, ...weaknesses])] : faults;
-}
-
-/**
- * Lists the gaps in redundancy that a lab began with and that are still open. The lab's own failure can open a
- * closed gap again, so each must also have been open just before it.
- */
-function listInitialGaps(session: Session, world: World): readonly Problem[] {
-  if (world.goal.incident !== undefined) return [];
-  const failure = world.events.find(({ type, at }) => type === 'fault.struck' && at > 0);
-  const worlds = failure === undefined ? [world] : [world, getWorldAt(session, failure.at - 1)];
-  return listRedundancyWeaknesses(getWorldAtLogStart(session))
-    .map(toWeaknessProblem)
-    .filter((problem) => worlds.every((one) => isProblemPresent(one, problem)));
-}
-
-/** Explains the objective at which a run stopped, or its users who are down. Only `wayOut` supplies a step. */
-export function listObstacles(session: Session, wayOut: WayOut | null): readonly Finding[] {
-  const { world } = session.frame();
-  const current = world.goal.objectives.find((one) => one.metAt === null && isObjectiveUnlocked(world, one));
-  const parts = current === undefined ? [] : listVisibleMissingParts(world, current);
-  if (wayOut?.kind === 'undo')
-    return [
-      createFinding({ kind: 'deadEnd', part: parts.find(({ code }) => code !== 'risk') ?? null }, wayOut),
-    ];
-  const step = wayOut?.command ?? null;
-  const moment = wayOut?.at == null ? undefined : { at: wayOut.at };
-  const gaps = current?.predicate.kind === 'redundancyRestored' ? listInitialGaps(session, world) : [];
-  const first = gaps.find((problem) => step !== null && concerns(step, problem));
-  if (gaps.length > 0)
-    return gaps
-      .toSorted((a, b) => Number(b === first) - Number(a === first))
-      .map((problem) =>
-        createFinding(
-          { kind: 'openProblem', problem, step: problem === first ? step : null, isInitial: true },
-          moment,
-        ),
-      );
-  const problems = parts.some(({ code }) => code === 'risk') ? listRedundancyProblems(session, world) : [];
-  const named = [
-    ...parts.filter((part) => !isConsequence(part)).map((part) => ({ kind: 'missingPart', part }) as const),
-    // A problem that a step elsewhere would have prevented is only a consequence.
-    ...problems
-      .filter((problem) => step === null || concerns(step, problem))
-      .map((problem) => ({ kind: 'openProblem', problem }) as const),
-  ];
-  const findings = named.map((one, index) =>
-    index === 0 ? createFinding({ ...one, step }, moment) : createFinding({ ...one, step: null }),
-  );
-  if (findings.length > 0) return findings;
-  const part = parts.find(({ code }) => code !== 'risk' || step === null) ?? null;
-  if (wayOut?.problem) return [createFinding({ kind: 'openProblem', problem: wayOut.problem, step }, moment)];
-  if (step !== null)
-    return [createFinding({ kind: 'omittedStep', objective: current?.id ?? null, part, step }, moment)];
-  if (part !== null) return [createFinding({ kind: 'missingPart', part, step })];
-  return [...listFaultProblems(world), ...listDamage(world)]
-    .slice(0, 1)
-    .map((problem) => createFinding({ kind: 'openProblem', problem, step }));
-}
-
-/** Finds the first step that the trainee took only after a failure for which it would have prepared the cluster. */
-function findLateStep(world: World, steps: readonly RunStep[]): Finding | undefined {
-  const outages = world.events.filter(({ type, cause }) => type === 'users.lost' && cause.kind === 'fault');
-  const late = steps.flatMap((step, index) => {
-    const dueAt = findDueTime(world, { ...step, untilObjective: null }) ?? Number.POSITIVE_INFINITY;
-    // The solution itself takes the step only after these faults.
-    const awaited = steps.slice(0, index + 1).map(({ untilFault }) => `fault:${untilFault}`);
-    const isOwnFault = ({ cause }: DomainEvent) =>
-      cause.kind === 'fault' && [step.fault, step.cause?.fault, ...awaited].includes(cause.fault);
-    const outage = outages.findLast(
-      (one) => dueAt < one.at && one.at < (step.givenAt ?? 0) && !isOwnFault(one),
-    );
-    return outage && step.given
-      ? createFinding({ kind: 'lateStep', step: step.given, dueAt }, { at: outage.at - 1 })
-      : [];
+/** Tells what became of a step in the run. Its text says what is lacking only if that is still so. */
+function getStepState(run: RunHistory, way: WayOut, index: number) {
+  const { world } = run.end;
+  const { command, purpose } = way.getStep(index);
+  const given = run.findEntry(purpose.kind === 'solution' ? purpose.givenSeq : undefined);
+  if (given?.command.type === command.type && !run.isSolutionStep(given))
+    return { state: 'otherValues', action: given } as const;
+  if (
+    given &&
+    getGuide(command).perform === undefined &&
+    command.type !== 'connectCable' &&
+    isSameAction(command, given.command)
+  )
+    return { state: 'repeated' } as const;
+  const isDone = getGuide(command).isDone?.(world, command, {
+    solution: [command],
+    before: [command],
+    isStrict: true,
   });
-  return late[0];
+  return {
+    state: isDone || way.getTask(index, world).key !== way.getTask(index).key ? 'next' : 'open',
+  } as const;
 }
 
-/** Explains downtime that no replay explains, by a step of the solution that came too late or not at all. */
-export function listMissedSteps(session: Session): readonly Finding[] {
-  const { world } = session.frame();
-  const steps = canPlanHelp(session) ? matchSteps(session) : [];
-  const late = findLateStep(world, steps);
-  if (late !== undefined) return [late];
-  const [resource] = listConflicts(world, steps).flatMap((one) =>
-    one.kind === 'conflict' && one.conflict === 'wrongQuorum' ? one.wanted : [],
+/** Proposes the first step of the solution that is open, those that were skipped, and those taken with other values. */
+function listOpenSteps(run: RunHistory, way: WayOut): readonly Candidate[] {
+  const { world } = run.end;
+  const objective = findCurrentObjective(run);
+  const parts = (objective ? listVisibleMissingParts(world, objective) : []).map((deviation) =>
+    toWeaknessProblem({ weakness: 'planDeviation', subject: '', deviation }),
   );
-  // The trainee may have reached a step's result in another way.
-  const skipped = steps.find((step) => step.given === undefined && !isStepDone(world, step, steps));
-  const step =
-    resource === undefined
-      ? skipped && resolveStep(world, skipped)
-      : ({ type: 'setQuorum', resource } as const);
-  return step ? [createFinding({ kind: 'slowRecovery', step })] : [];
+  const candidates = way.steps.flatMap(({ command, purpose }, index): readonly Candidate[] => {
+    if (purpose.kind !== 'solution' || purpose.isPreparation || !way.isNeededToComplete(index)) return [];
+    const { state, action } = getStepState(run, way, index);
+    const position = run.steps.findIndex(
+      (one) => !one.given && isSameAction(resolveStep(world, one), command),
+    );
+    const wasTried = run.log.some((entry) => isSameAction(command, entry.command));
+    const isSkipped = !wasTried && position >= 0 && run.steps.slice(position).some((one) => one.given);
+    return [
+      {
+        subject: { kind: 'step', task: way.getTask(index), state },
+        rank: 'obstacle',
+        needs: [way.advise(index, INCOMPLETE), holds(INCOMPLETE, run.end)],
+        adds: [way.advise(index, USERS_DOWN), action ? parts.flatMap((part) => way.advise(index, part)) : []],
+        action,
+        position: index,
+        isOpenWork: true,
+        yieldsTo: isSkipped || action ? undefined : ({ subject }) => subject.kind === 'step',
+      },
+    ];
+  });
+  return candidates.filter(({ action }, index) => action !== undefined || index < MAX_OPEN_STEPS);
 }
 
-/** Lists the required causes of a case that are open, those that were never fixed first. */
-export function listOpenCauses(session: Session): readonly Finding[] {
-  const findStep = createStepFinder(session);
-  return listNeglectedCauses(session.frame().world)
-    .toSorted((a, b) => Number(a.fixedAt !== null) - Number(b.fixedAt !== null))
-    .map(({ id, fixedAt, lapse }) =>
-      createFinding(
-        {
-          kind: 'unfixedCause',
-          cause: id,
-          wasFixed: fixedAt !== null,
-          step: fixedAt === null ? findStep(({ cause }) => cause?.id === id) : null,
-        },
-        lapse?.kind === 'command' ? findLogEntry(session, lapse.seq) : undefined,
-      ),
-    );
+/** Finds the action, or else the delay, after which Help can no longer complete the run, and the step that was due. */
+function detectDeadEnd(run: RunHistory): readonly Candidate[] {
+  if (!isUndoAllowed(run.session.fork(run.start.now, 0))) return [];
+  // The run can be completed for as long as it follows the solution.
+  const { logLength } = run.findDeparture();
+  const points = listReturnPoints(run.session)
+    .toReversed()
+    .map(({ at, undone: [next], isBeforeAction }) => ({
+      moment: { at, logLength: next ? run.log.indexOf(next) : run.log.length },
+      action: isBeforeAction ? next : undefined,
+    }));
+  const open = points.filter(({ moment }) => moment.logLength >= logLength);
+  const ways = new Map<unknown, WayOut | null>();
+  const lost = findFirstMatch(
+    open,
+    (point) => ways.set(point, WayOut.find(run, point.moment, true)).get(point) === null,
+  );
+  const last = lost === undefined ? points.at(-1) : points[points.indexOf(lost) - 1];
+  const way = last && (ways.get(last) ?? WayOut.find(run, last.moment));
+  if (!last || !way || way.steps.length === 0) return [];
+  const { action } = last;
+  const [task, advice] = [way.getTask(0), way.advise(0, INCOMPLETE)];
+  if (action === undefined)
+    return [
+      {
+        subject: { kind: 'step', task, state: 'missed' },
+        rank: 'obstacle',
+        needs: [advice],
+        isOpenWork: true,
+      },
+    ];
+  // Help knows only the reference solution, and other ones are no mistake.
+  if (
+    run.session.level.alternatives
+      ?.flatMap(({ script }) => script)
+      .some(({ command }) => isEquivalent(command, action.command)) &&
+    !run.isSolutionStep(action)
+  )
+    return [];
+  const deadEnd = { rank: 'obstacle', action } as const;
+  return [
+    { ...deadEnd, subject: { kind: 'deadEnd', task }, needs: [advice] },
+    { ...deadEnd, subject: { kind: 'deadEnd' }, yieldsTo: ({ subject }) => subject.kind === 'deadEnd' },
+  ];
 }
 
-export function listUndoneObjectives(session: Session, { assessment }: ScoreReport): readonly Finding[] {
-  const { world } = session.frame();
-  return world.goal.objectives
-    .filter(({ id }) => assessment?.undoneObjectives.includes(id))
-    .map((one) =>
-      createFinding(
-        { kind: 'undoneObjective', objective: one.id, part: listVisibleMissingParts(world, one)[0] ?? null },
-        one.lapse?.kind === 'command' ? findLogEntry(session, one.lapse.seq) : undefined,
-      ),
-    );
+/** `exposures` are the weaknesses without which a replay has less downtime. */
+export function detectOpenWork(
+  run: RunHistory,
+  exposures: readonly ExistingWeakness[],
+): readonly Candidate[] {
+  const { world } = run.end;
+  const left = listLeftBehind(run);
+  const needsHelp = !run.isWon || left.some(([{ kind }]) => kind === 'cause');
+  const from = world.goal.outcome === 'running' ? run.momentAt(world.now) : run.findLastAction(world.now);
+  const way = needsHelp ? WayOut.find(run, from) : null;
+  const exposed = exposures
+    .map(toWeaknessProblem)
+    .filter((fact) => isTrue(world, fact) && way?.listFixingSteps(fact).length);
+  const all = [
+    ...left,
+    ...[...(run.isWon ? [] : listObstacles(run, way)), ...exposed].map((fact): Suspected => [fact]),
+  ];
+  const facts = all.filter(([fact], index) => all.findIndex(([other]) => isSameAs(fact)(other)) === index);
+  const candidates = facts.map((one) => toCandidate(run, way, one, exposures));
+  if (run.isWon) return candidates;
+  const objective = findCurrentObjective(run);
+  const fact: Fact = objective ? { kind: 'objective', objective: objective.id } : USERS_DOWN;
+  const part = objective && listVisibleMissingParts(world, objective)[0];
+  return [
+    ...candidates,
+    ...(way ? listOpenSteps(run, way) : run.steps.length > 0 ? detectDeadEnd(run) : []),
+    {
+      subject: objective ? { kind: 'objective', objective: objective.id, part } : { kind: 'fact', fact },
+      rank: 'obstacle',
+      needs: [holds(fact, run.end)],
+      isOpenWork: true,
+      yieldsTo: ({ rank }) => rank === 'obstacle',
+    },
+  ];
 }

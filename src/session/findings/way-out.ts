@@ -1,49 +1,109 @@
-import type { Command } from '#domain';
-import { ms } from '#kernel';
-import { listOwnActions } from '../counterfactual/suspect-actions.ts';
-import { canPlanHelp } from '../help/availability.ts';
-import { findReturnPoint, isUndoAllowed, planHelp } from '../help/plan-help.ts';
-import type { HelpPlan } from '../help/plan-types.ts';
-import { forkAt, listReturnPoints } from '../help/return-points.ts';
-import { getWorldAtLogStart } from '../initial-world.ts';
-import type { Problem } from '../repairs/problems.ts';
-import type { Session } from '../session-types.ts';
+import type { World } from '#domain';
+import { areObjectivesMet, countUsersDown } from '#domain/selectors';
+import { ms, serializeCanonical } from '#kernel';
+import type { Moment } from '../counterfactual/replay-without.ts';
+import { haveSameObject, type Task, toTask } from '../guides/guides.ts';
+import { completeRun } from '../help/plan-help.ts';
+import type { PlannedStep } from '../help/plan-types.ts';
+import type { Trial } from '../help/trial.ts';
+import { isSameAs, isTrue } from './facts.ts';
+import type { Claim, Fact } from './finding-types.ts';
+import type { RunHistory } from './run-history.ts';
 
-/** How a run could have been completed. Help has played it to the end on a copy (F2). */
-export type WayOut =
-  /** `at` is null if the step could have followed the trainee's last action. */
-  | {
-      readonly kind: 'step';
-      readonly command: Command;
-      readonly problem: Problem | null;
-      readonly at: number | null;
-    }
-  | { readonly kind: 'undo'; readonly command: Command; readonly at: number };
+/** An effect can take until after the next few steps to appear. */
+const MAX_DELAY_STEPS = 3;
 
-/** Returns the time of the trainee's last action before `end`, or else the start of the run. */
-export function findLastActionTime(session: Session, end: number): number {
-  const start = Math.max(0, getWorldAtLogStart(session).now);
-  return listOwnActions(session).findLast(({ at }) => at < end)?.at ?? start;
-}
+/** The steps with which Help completes a run from a moment. All advice is taken from them (F2). */
+export class WayOut {
+  readonly moment: Moment;
+  readonly steps: readonly PlannedStep[];
+  /** The worlds just before and just after each step, in turn, and the one at the end. */
+  readonly worlds: readonly World[];
 
-function getFirstStep({ steps }: HelpPlan, at: number | null): WayOut | null {
-  const step = steps.find(({ purpose }) => purpose.kind !== 'close');
-  if (step === undefined) return null;
-  const { command, purpose } = step;
-  return { kind: 'step', command, problem: purpose.kind === 'repair' ? purpose.problem : null, at };
-}
+  private constructor(moment: Moment, { steps, worlds, world }: Trial) {
+    this.moment = moment;
+    this.steps = steps;
+    this.worlds = [...worlds, world];
+  }
 
-/** Returns null for a completed run, for one that only had to wait, and if Help finds no way. */
-export function findWayOut(run: Session): WayOut | null {
-  const { now, goal } = run.frame().world;
-  if (goal.outcome === 'won' || !canPlanHelp(run)) return null;
-  const session = run.fork(ms(goal.outcome === 'running' ? now : findLastActionTime(run, now)));
-  const plan = planHelp(session, { canUndo: false });
-  if (plan.retreat === null) return getFirstStep(plan, null);
-  const point = isUndoAllowed(session) ? findReturnPoint(session, listReturnPoints(session)) : undefined;
-  if (point === undefined) return null;
-  const [action] = point.undone;
-  return point.isBeforeAction && action !== undefined
-    ? { kind: 'undo', command: action.command, at: action.at }
-    : getFirstStep(planHelp(forkAt(session, point), { canUndo: false }), point.at);
+  static find({ session, steps }: RunHistory, moment: Moment, isAnyEnough = false): WayOut | null {
+    const trial =
+      steps.length === 0 ? null : completeRun(session.fork(ms(moment.at), moment.logLength), isAnyEnough);
+    return trial && new WayOut(moment, trial);
+  }
+
+  getStep(index: number): PlannedStep {
+    return this.steps[index] as PlannedStep;
+  }
+
+  private getWorldBefore(index: number): World {
+    return this.worlds[2 * index] as World;
+  }
+
+  getTask(index: number, world = this.getWorldBefore(index)): Task {
+    return toTask(world, this.getStep(index).command);
+  }
+
+  /** Whether the level could not be completed before this step. */
+  isNeededToComplete(index: number): boolean {
+    const world = this.getWorldBefore(index);
+    return !areObjectivesMet(world) || countUsersDown(world) > 0;
+  }
+
+  /** Lists the steps that belong to the same repair, cause or move of a cable as this one, or prepare it. */
+  private listRelated(index: number): readonly number[] {
+    const getKey = ({ purpose }: PlannedStep) =>
+      purpose.kind === 'solution' ? purpose.cause : serializeCanonical(purpose);
+    const key = getKey(this.getStep(index));
+    const isMove = (first: number) => {
+      const { command, purpose } = this.getStep(first);
+      return (
+        'isPreparation' in purpose ||
+        (command.type === 'disconnectCable' && this.getStep(first + 1).command.type === 'connectCable')
+      );
+    };
+    return this.steps.flatMap((step, other) =>
+      other === index ||
+      (other < index &&
+        step.purpose.kind === 'solution' &&
+        haveSameObject(step.command, this.getStep(index).command)) ||
+      (key !== undefined && getKey(step) === key) ||
+      (Math.abs(other - index) === 1 && isMove(Math.min(other, index)))
+        ? other
+        : [],
+    );
+  }
+
+  /** Claims that a step, with those that belong to it, ends a fact. Returns nothing if the fact outlasts the plan. */
+  advise(index: number, fact: Fact): readonly Claim[] {
+    const related = this.listRelated(index);
+    const end = Math.max(...related.filter((one) => one <= index + 1));
+    const last = this.worlds.findIndex((world, at) => at > 2 * end && !isTrue(world, fact));
+    if (last < 0 || !related.some((one) => isTrue(this.getWorldBefore(one), fact))) return [];
+    const steps = this.steps.slice(0, Math.ceil(last / 2)).map(({ command }, at) => ({
+      command,
+      at: this.getWorldBefore(at).now,
+      ...(related.includes(at) && { task: this.getTask(at) }),
+    }));
+    return [{ kind: 'fixes', fact, moment: this.moment, steps, until: (this.worlds[last] as World).now }];
+  }
+
+  /** Lists the steps that may have ended a fact, the likeliest first. */
+  listFixingSteps(fact: Fact): readonly number[] {
+    const own = this.steps.findLastIndex(
+      ({ purpose }) => purpose.kind === 'repair' && isSameAs(fact)(purpose.problem),
+    );
+    // Other steps can end damage in passing, or cause it again.
+    if (own >= 0 || fact.kind === 'damage') return own < 0 ? [] : [own];
+    const truths = this.worlds.map((world) => isTrue(world, fact));
+    const last = Math.floor(truths.findIndex((isOpen, index) => isOpen && truths[index + 1] === false) / 2);
+    const recent = Array.from({ length: Math.min(MAX_DELAY_STEPS, last + 1) }, (_, back) => last - back);
+    // A step on the subject itself can take effect only with a later one, such as the repair of its power source.
+    const isOnSubject = ({ command }: PlannedStep) =>
+      command.type === 'connectCable' && 'subject' in fact && command.from.startsWith(`${fact.subject}/`);
+    const direct = this.steps.slice(0, last + 1).flatMap((step, index) => (isOnSubject(step) ? index : []));
+    return [...new Set([...direct.toReversed(), ...recent])].filter(
+      (index) => this.getStep(index).purpose.kind !== 'close',
+    );
+  }
 }

@@ -11,13 +11,26 @@ import {
   type YearLapse,
 } from '#domain';
 import { listYearStory } from '../year/year-story.ts';
-import { createFinding } from './create-finding.ts';
-import type { Finding } from './finding-types.ts';
+import { getFindingId } from './finding-id.ts';
+import type { Finding, Subject } from './finding-types.ts';
+
+/** A year's findings restate its records, so they need no replay. */
+const createFinding = (subject: Subject, rank: Finding['rank'], at: number | null): Finding => ({
+  ...subject,
+  id: getFindingId(subject),
+  rank,
+  status: 'mistake',
+  at,
+  action: null,
+  claims: [],
+});
+
+const isGrave = ({ kind }: YearLapse) => kind === 'usersDown' || kind === 'lostMail';
 
 function toFinding(world: World, lapse: YearLapse): Finding {
   const { rules } = getYear(world);
-  const create = (at?: number, days = 0) =>
-    createFinding({ kind: 'yearLapse', lapse, days }, at === undefined ? undefined : { at });
+  const create = (at: number | null = null, days = 0) =>
+    createFinding({ kind: 'yearLapse', lapse, days }, isGrave(lapse) ? 'conduct' : 'handover', at);
   switch (lapse.kind) {
     case 'lateRepair':
       return create(lapse.incident.at, getRepairDays(rules));
@@ -44,7 +57,7 @@ function listOutages(world: World): readonly Finding[] {
     if (item.kind === 'proposal' && hasRequest(item.proposal) && isAnsweredWell(item.proposal)) continue;
     excess -= item.minutes;
     const { entries, ...outage } = item;
-    findings.push(createFinding({ kind: 'yearOutage', outage }, { at: entries[0]?.from ?? item.at }));
+    findings.push(createFinding({ kind: 'yearOutage', outage }, 'downtime', entries[0]?.from ?? item.at));
   }
   return findings;
 }
@@ -55,7 +68,6 @@ export function listYearFindings(world: World): readonly Finding[] {
   const lapses = listYearLapses(world).filter(
     ({ kind }) => world.now >= YEAR_MS || (kind !== 'overspending' && kind !== 'weakness'),
   );
-  const isGrave = ({ kind }: YearLapse) => kind === 'usersDown' || kind === 'lostMail';
   return [
     ...lapses.filter(isGrave).map((lapse) => toFinding(world, lapse)),
     ...listOutages(world),

@@ -29,7 +29,13 @@ export interface StepContext {
 
 /** Something that the trainee has built in place of a step: `subject` has `actual` where it needs `wanted`. */
 export interface Conflict {
-  readonly conflict: 'misplaced' | 'wrongGroup' | 'wrongType' | 'wrongQuorum';
+  readonly conflict:
+    | 'misplaced'
+    | 'wrongGroup'
+    | 'wrongType'
+    | 'wrongQuorum'
+    | 'wrongAddress'
+    | 'wrongEdition';
   readonly subject: string;
   readonly actual: string;
   readonly wanted: string;
@@ -66,7 +72,8 @@ export interface Guide<C extends Command = Command> {
   readonly needsIdleCluster?: true;
   /** The damage that would spoil its result without getting it rejected. */
   readonly needsRepairOf?: readonly DamageKind[];
-  findConflict?(world: World, command: C, context: StepContext): (Conflict & { repair: Procedure }) | false;
+  /** Without a `repair`, the command itself replaces what is there. */
+  findConflict?(world: World, command: C, context: StepContext): (Conflict & { repair?: Procedure }) | false;
   /** Fits the solution's values to the trainee's system. */
   adapt?(world: World, command: C): C;
   /** Returns the commands that do the step's work from this state, if the command alone cannot. */

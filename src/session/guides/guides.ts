@@ -55,6 +55,11 @@ export function hasSameValues(wanted: unknown, given: unknown): boolean {
   return Object.entries(wanted).every(([key, value]) => hasSameValues(value, Reflect.get(given, key)));
 }
 
+/** Whether a command does what the one that was asked for does. A cable has no direction. */
+export const isEquivalent = (wanted: Command, given: Command): boolean =>
+  hasSameValues(wanted, given) ||
+  (given.type === 'connectCable' && hasSameValues(wanted, { ...given, from: given.to, to: given.from }));
+
 /** Returns where a command is issued if every console is available, or null if no control issues it. */
 export const getUsualPlace = (command: Command): CommandPlace | null =>
   getGuide(command).otherPlace?.(command) || getGuide(command).place;

@@ -14,6 +14,7 @@ import {
   getUpdateStatus,
   isDriveTooSmall,
   rows,
+  supportsClustering,
 } from '#domain/selectors';
 import { cableGuide } from './cable-guide.ts';
 import { inPlace, onNode } from './guide.ts';
@@ -120,7 +121,14 @@ export const roomGuides = {
         getUpdateStatus(world, node) === 'pendingRestart' ? 'completeUpdate' : 'restartComputer',
       powerShell: ({ node }) => `Restart-Computer ${node} -Force`,
     },
-    installWindows: onNode,
+    installWindows: {
+      ...onNode,
+      findConflict(world, { node: subject, edition: wanted }) {
+        const { edition: actual = 'none' } = findNodeByName(world, subject) ?? {};
+        const isUnfit = actual !== 'none' && supportsClustering(wanted) && !supportsClustering(actual);
+        return isUnfit && { conflict: 'wrongEdition', subject, actual, wanted };
+      },
+    },
     reinstallWindows: {},
     restoreNode: onNode,
     logOn: {},

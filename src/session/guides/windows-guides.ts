@@ -66,6 +66,18 @@ export const windowsGuides = {
             [nic.address, nic.mask, nic.gateway, ...nic.dns].join() ===
               [address, mask, gateway, ...dns].join(),
         ),
+      findConflict(world, command) {
+        const { address: actual = '', name } = findConnection(world, command) ?? {};
+        const subject = `${command.node}: ${name}`;
+        return (
+          ![command.address, ''].includes(actual) && {
+            conflict: 'wrongAddress',
+            subject,
+            actual,
+            wanted: command.address,
+          }
+        );
+      },
       task: ({ gateway, dns }) => (gateway === '' && dns.length === 0 ? 'privateAddress' : 'publicAddress'),
       values: (command, world) => ({ connection: findConnection(world, command)?.name ?? command.name }),
       lines: formatAddresses,

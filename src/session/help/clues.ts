@@ -33,7 +33,7 @@ import { listHandoverWeaknesses } from '../scoring/handover.ts';
 import type { Session } from '../session-types.ts';
 import { hidesCauses } from './availability.ts';
 import { findEarlyTest } from './early-test.ts';
-import type { NextStep } from './follow-plan.ts';
+import { type NextStep, serves } from './follow-plan.ts';
 import { matchSteps } from './open-steps.ts';
 
 /** Something that is still open, as the trainee can see it. */
@@ -98,7 +98,8 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
   const { world } = session.frame();
   const purpose = step.kind === 'act' ? step.purpose : step.kind === 'wait' ? step.next : undefined;
   const command = step.kind === 'act' ? step.command : null;
-  const isOnCourse = purpose?.kind === 'solution' || purpose?.kind === 'close';
+  const isDetour = step.kind === 'act' && view !== null && !serves(step.purpose, view.id);
+  const isOnCourse = !isDetour && (purpose?.kind === 'solution' || purpose?.kind === 'close');
   const isUntouched = (one: ObjectiveView) =>
     !one.isUndone &&
     findEarlyTest(world) === null &&
@@ -115,8 +116,11 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
   // The last commands of a repair can follow after its problem is gone.
   const isRepair =
     step.kind === 'act' && purpose?.kind === 'repair' && isProblemPresent(world, purpose.problem);
-  const subject = isRepair ? toSymptom(purpose.problem) : (other ?? []);
-  return { isAuthoredTrue, symptoms: outage.concat(subject), command };
+  const subjects = [
+    ...(other && (isDetour || !isRepair) ? [other] : []),
+    ...(isRepair ? [toSymptom(purpose.problem)] : []),
+  ];
+  return { isAuthoredTrue, symptoms: [...outage, ...subjects], command };
 }
 
 const findFirstCommand = (session: Session, problem: Problem): Command | null =>

@@ -19,6 +19,12 @@ export type NextStep =
   /** The run has ended, or a sandbox has nothing to repair. */
   | { readonly kind: 'none' };
 
+/** Whether a step is for an objective, or repairs something that the objective lacks. */
+export const serves = (purpose: Purpose, id: string): boolean =>
+  purpose.kind === 'repair'
+    ? purpose.objectives?.includes(id) === true
+    : purpose.kind === 'close' || (purpose.objective ?? id) === id;
+
 /** How much longer than planned a wait can take, because some durations are random. */
 const TOLERANCE_MS = minutes(2);
 

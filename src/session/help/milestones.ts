@@ -1,5 +1,11 @@
 import type { World } from '#domain';
-import { eventsSinceRunStart, faultIdStartedBy } from '#domain/selectors';
+import {
+  eventsSinceRunStart,
+  faultIdStartedBy,
+  isObjectiveUnlocked,
+  listVisibleMissingParts,
+} from '#domain/selectors';
+import { hasSameValues } from '../guides/guides.ts';
 
 export const findMetTime = ({ goal }: World, objective: string): number | null =>
   goal.objectives.find(({ id }) => id === objective)?.metAt ?? null;
@@ -14,3 +20,10 @@ export const listOccurrences = ({ events }: World): readonly string[] =>
 
 export const listMetObjectives = ({ goal }: World): readonly string[] =>
   goal.objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : id));
+
+/** Lists the open objectives of a world that lack something else, or nothing, in a later one. */
+export const listChangedObjectives = (world: World, later: World): readonly string[] =>
+  world.goal.objectives.flatMap((one) => {
+    const [before, after] = [world, later].map((at) => listVisibleMissingParts(at, one));
+    return before?.length && isObjectiveUnlocked(world, one) && !hasSameValues(before, after) ? one.id : [];
+  });

@@ -7,6 +7,7 @@ import {
   findResourceByName,
   listUnfixedCauses,
 } from '#domain/selectors';
+import { listOwnCommands } from '../counterfactual/suspect-actions.ts';
 import type { StepContext } from '../guides/guide.ts';
 import { getGuide, hasSameValues, haveSameObject, isSameAction } from '../guides/guides.ts';
 import type { Problem } from '../repairs/problems.ts';
@@ -20,7 +21,7 @@ import { type SolutionStep, traceSolution } from './solution-trace.ts';
 export interface RunStep extends SolutionStep {
   /** The trainee's command for this step, if they have issued one. */
   readonly given?: Command | undefined;
-  readonly givenAt?: number;
+  readonly givenSeq?: number;
   /** Set if a cable must use the solution's own ports, although others usually serve as well. */
   readonly isStrict?: true;
 }
@@ -39,11 +40,15 @@ export function findDueTime(world: World, { untilObjective, untilFault, fault, c
 }
 
 /** Lists the trainee's commands. A request to a colleague stands for the colleague's commands. */
-function listCommands(session: Session): { readonly at: number; readonly command: Command }[] {
+function listCommands(
+  session: Session,
+): { readonly at: number; readonly seq: number; readonly command: Command }[] {
   const { world } = session.frame();
-  return session.deeds().flatMap(({ at, command }) => {
+  return listOwnCommands(session).flatMap(({ at, seq, command }) => {
     const script = command.type === 'askColleague' ? findDelegation(world, command.objective)?.script : null;
-    return script?.steps.map((step) => ({ at, command: step.command as Command })) ?? { at, command };
+    return (
+      script?.steps.map((step) => ({ at, seq, command: step.command as Command })) ?? { at, seq, command }
+    );
   });
 }
 
@@ -53,14 +58,14 @@ export function matchSteps(session: Session): readonly RunStep[] {
   const unused = listCommands(session);
   const isCase = world.goal.incident !== undefined;
   let since = 0;
-  return traceSolution(session.level, session.seed).map((step) => {
+  return traceSolution(session.level, session.seed).steps.map((step) => {
     // A lab's steps follow one another. In a case, each cause can be fixed as soon as it has occurred.
     const due = findDueTime(world, isCase ? { ...step, untilObjective: null } : step) ?? Infinity;
     since = isCase ? due : Math.max(since, due);
     const command = resolveStep(world, step);
     const index = unused.findIndex((deed) => deed.at >= since && isSameAction(command, deed.command));
     const [deed] = index < 0 ? [] : unused.splice(index, 1);
-    return deed === undefined ? step : { ...step, given: deed.command, givenAt: deed.at };
+    return deed === undefined ? step : { ...step, given: deed.command, givenSeq: deed.seq };
   });
 }
 

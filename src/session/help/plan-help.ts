@@ -1,5 +1,11 @@
-import type { World } from '#domain';
-import { countAllAffectedUsers, isColleagueWorking, isShift, listWork, lostUserMs } from '#domain/selectors';
+import { medalMargins, type World } from '#domain';
+import {
+  countAllAffectedUsers,
+  isColleagueWorking,
+  isObjectiveUnlocked,
+  isShift,
+  lostUserMs,
+} from '#domain/selectors';
 import { minutes } from '#kernel';
 import { WorkBudget } from '../counterfactual/work-budget.ts';
 import { EngineError } from '../engine-error.ts';
@@ -7,13 +13,14 @@ import { allowsUndo } from '../incident.ts';
 import { getTimeLimit } from '../pace/automatic-pace.ts';
 import { isProblemPresent, isSameProblem, listDamage, type Problem } from '../repairs/problems.ts';
 import type { Session } from '../session-types.ts';
-import { listRemainingSteps } from './follow-plan.ts';
+import { listRemainingSteps, serves } from './follow-plan.ts';
 import { findDelayEnd, isOpen } from './gate.ts';
 import { listMetObjectives } from './milestones.ts';
-import { listRoutes, matchSteps, type RunStep } from './open-steps.ts';
-import type { HelpPlan, Obstacle, Retreat, ReturnPoint } from './plan-types.ts';
+import { findDueTime, listRoutes, matchSteps, type RunStep } from './open-steps.ts';
+import type { HelpPlan, Obstacle, Retreat } from './plan-types.ts';
 import { describeUnmet, finishRun, playRoute } from './play-route.ts';
-import { findLatestPoint, forkAt, listReturnPoints } from './return-points.ts';
+import { isAtRest } from './rest.ts';
+import { findFirstMatch, forkAt, listReturnPoints } from './return-points.ts';
 import { isSandbox } from './sandbox-repairs.ts';
 import { Trial } from './trial.ts';
 import { listProblems, tryRepair } from './try-repairs.ts';
@@ -32,6 +39,8 @@ export interface HelpOptions {
   readonly canUndo?: boolean;
   /** The sequence numbers of the commands that came from the same button press as their predecessor. */
   readonly joined?: readonly number[];
+  /** The open objective that the trainee has asked about. Its steps come first if they can (H7). */
+  readonly focus?: string | null;
   /** An earlier plan for this run. Its remaining steps are kept if they still work. */
   readonly previous?: HelpPlan | null;
 }
@@ -62,16 +71,13 @@ class Search {
   /** The work that all trials so far have taken. */
   spent = 0;
 
-  /** Plays a trial to the end of the run. A trial that exceeds its budget, or that the engine fails in, is lost. */
-  play(session: Session, begin: (trial: Trial) => void): Outcome {
+  /** Plays a trial to the end of the run. A trial that exceeds its budget, that the engine fails in or that `begin` gives up is lost. */
+  play(session: Session, begin: (trial: Trial) => unknown): Outcome {
     const budget = new WorkBudget(TRIAL_STEPS);
     const trial = Trial.start(session, budget);
     let open: number | null = null;
     try {
-      open = budget.attempt(() => {
-        begin(trial);
-        return finishRun(trial);
-      });
+      open = budget.attempt(() => (begin(trial) === false ? 0 : finishRun(trial)));
     } catch (error) {
       if (!(error instanceof EngineError)) throw error;
     }
@@ -79,17 +85,20 @@ class Search {
     return { trial, isWon: trial.world.goal.outcome === 'won', open: open ?? 0 };
   }
 
-  /** A server that is shutting down can be turned on again only after it is off. */
+  /** What is shutting down can be started again only after it has stopped. */
   private playAfterRest(
     session: Session,
     route: readonly RunStep[],
     solution: readonly RunStep[],
   ): Outcome | null {
-    if (!listWork(session.frame().world).some(({ kind }) => kind === 'shutdown')) return null;
+    if (isAtRest(session.frame().world, 'cluster')) return null;
     const outcome = this.play(session, (trial) => {
       trial.waitForRest('cluster');
-      for (const problem of listDamage(trial.world, ['deviceOff'])) tryRepair(trial, problem);
-      playRoute(trial, route, solution);
+      const startOne = () =>
+        listDamage(trial.world, ['deviceOff', 'nodeStopped']).some((one) => tryRepair(trial, one));
+      while (trial.isRunning && startOne());
+      if (trial.steps.length === 0) return false;
+      return playRoute(trial, route, solution);
     });
     return outcome.isWon ? outcome : null;
   }
@@ -108,8 +117,35 @@ class Search {
     return this.play(session, (trial) => playRoute(trial, needed, solution));
   }
 
+  /** Begins with the work for one objective or, if that fails, with the work for all open ones. */
+  completeFrom(session: Session, focus: string): Outcome | null {
+    const { world } = session.frame();
+    const solution = matchSteps(session);
+    const [route = []] = listRoutes(world, solution);
+    const open = world.goal.objectives
+      .filter((one) => one.metAt === null && isObjectiveUnlocked(world, one))
+      .map(({ id }) => id);
+    for (const ids of [[focus], open]) {
+      const first = route.filter(
+        (step) => ids.includes(step.objective ?? '') && findDueTime(world, step) !== null,
+      );
+      const isServed = ({ steps: [step] }: Trial) =>
+        step !== undefined && ids.some((id) => serves(step.purpose, id));
+      const outcome = this.play(session, (trial) => {
+        const repair = (problem: Problem) =>
+          trial.attempt((copy) => tryRepair(copy, problem) && isServed(copy));
+        return (
+          (first.length > 0 || listProblems(trial).some(repair)) &&
+          playRoute(trial, [...new Set([...first, ...route])], solution)
+        );
+      });
+      if (isPerfect(outcome)) return outcome;
+    }
+    return null;
+  }
+
   /** Returns the best way to the end, or the first attempt if none gets there. */
-  complete(session: Session, isEnough: (outcome: Outcome) => boolean = isPerfect): Outcome {
+  complete(session: Session, isEnough = isPerfect, isEager = isEnough === isPerfect): Outcome {
     const solution = matchSteps(session);
     const outcomes: Outcome[] = [];
     for (const route of listRoutes(session.frame().world, solution)) {
@@ -122,7 +158,8 @@ class Search {
       const shorter = isEnough === isPerfect ? this.playWithoutMetSteps(session, route, solution) : null;
       const plain = shorter !== null && isShortcut(shorter, whole) ? shorter : whole;
       // What is broken now should be repaired now, unless that only adds steps.
-      const early = isEnough === isPerfect ? listPostponedRepairs(session, plain) : [];
+      const early =
+        isEager || (isEnough === isPerfect && !plain.isWon) ? listPostponedRepairs(session, plain) : [];
       const eager = early.length > 0 ? playWith(early) : plain;
       const better = isNoWorse(eager, plain) ? eager : plain;
       const outcome = better.isWon ? better : (this.playAfterRest(session, route, solution) ?? better);
@@ -156,19 +193,24 @@ function findObstacle({ obstacle, world }: Trial): Obstacle {
   return isLate ? { kind: 'timeLimit' } : describeUnmet(world);
 }
 
-/** Finds the latest of these points from which the run can still be completed. */
-export function findReturnPoint(session: Session, points: readonly ReturnPoint[]): ReturnPoint | undefined {
-  const search = new Search();
-  return findLatestPoint(
-    points,
-    (point) =>
-      search.spent < UNDO_STEPS && search.complete(forkAt(session, point), ({ isWon }) => isWon).isWon,
+/** Returns a trial that completes the run with the fewest repairs, or null if Help finds none. */
+export function completeRun(session: Session, isAnyEnough: boolean): Trial | null {
+  const { trial, isWon } = new Search().complete(
+    session,
+    isAnyEnough ? ({ isWon }) => isWon : isPerfect,
+    false,
   );
+  return isWon ? trial : null;
 }
 
 function findRetreat(session: Session, obstacle: Obstacle, joined: readonly number[]): Retreat {
   const points = listReturnPoints(session).filter(({ undone: [first] }) => !joined.includes(first?.seq ?? 0));
-  const to = findReturnPoint(session, points);
+  const search = new Search();
+  const to = findFirstMatch(
+    points,
+    (point) =>
+      search.spent < UNDO_STEPS && search.complete(forkAt(session, point), ({ isWon }) => isWon).isWon,
+  );
   const isRestart =
     to === undefined || (to.undone.length > MAX_SHORT_UNDO && to.undone[0] === points.at(-1)?.undone[0]);
   return isRestart ? { kind: 'restart', obstacle } : { kind: 'undo', to, obstacle };
@@ -228,7 +270,7 @@ const getSlack = (world: World): number =>
 /** Finds a way to complete a lab or case, by playing it on copies of the run. The session does not change. */
 export function planHelp(
   session: Session,
-  { canUndo = true, joined = [], previous = null }: HelpOptions = {},
+  { canUndo = true, joined = [], focus = null, previous = null }: HelpOptions = {},
 ): HelpPlan {
   const { world } = session.frame();
   const origin = {
@@ -248,7 +290,15 @@ export function planHelp(
   if (isColleagueWorking(world))
     return { origin, retreat: null, steps: [], lastWaitMs: -Infinity, slackMs: 0 };
   if (isSandbox(world)) return toPlan(repairEverything(session));
-  const { trial, isWon } = (previous && recheck(session, previous)) ?? new Search().complete(session);
+  const usual = (previous && recheck(session, previous)) ?? new Search().complete(session);
+  const [next] = usual.trial.steps;
+  const isElsewhere = focus !== null && usual.isWon && next !== undefined && !serves(next.purpose, focus);
+  const focused = isElsewhere ? new Search().completeFrom(session, focus) : null;
+  const { trial, isWon } =
+    focused &&
+    lostUserMs(focused.trial.world) <= lostUserMs(usual.trial.world) + medalMargins.graceUserMs.gold
+      ? focused
+      : usual;
   if (isWon) return toPlan(trial);
   const obstacle = findObstacle(trial);
   const isUndoable = canUndo && isUndoAllowed(session);

@@ -10,8 +10,13 @@ export type Purpose =
       readonly kind: 'solution';
       readonly objective?: string | undefined;
       readonly cause?: string | undefined;
+      /** The trainee's command that was meant as this step. */
+      readonly givenSeq?: number | undefined;
+      /** Set if the command only makes the step possible. */
+      readonly isPreparation?: true;
     }
-  | { readonly kind: 'repair'; readonly problem: Problem }
+  /** `objectives` are those whose lack the repair changes. */
+  | { readonly kind: 'repair'; readonly problem: Problem; readonly objectives?: readonly string[] }
   | { readonly kind: 'close' };
 
 /** What must have finished before a step: nothing, the cluster's transitions and jobs, also repairs, or also timers. */

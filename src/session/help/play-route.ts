@@ -28,7 +28,7 @@ import {
   type RunStep,
   withOwnNames,
 } from './open-steps.ts';
-import type { Obstacle, Purpose } from './plan-types.ts';
+import type { Obstacle } from './plan-types.ts';
 import { isAtRest } from './rest.ts';
 import type { Trial } from './trial.ts';
 import { repairUntil, tryRepair } from './try-repairs.ts';
@@ -125,13 +125,15 @@ function prepare(trial: Trial, step: RunStep, solution: readonly RunStep[]): voi
   // The device may be shutting down already, and another press would then turn it on again.
   if (findRunningDevice() !== null) trial.waitForRest('cluster');
   const device = findRunningDevice();
-  if (device !== null) trial.give({ type: 'pressPowerButton', device }, toPurpose(step));
+  if (device !== null)
+    trial.give({ type: 'pressPowerButton', device }, { ...toPurpose(step), isPreparation: true });
 }
 
-const toPurpose = ({ objective, cause }: RunStep): Purpose => ({
-  kind: 'solution',
+const toPurpose = ({ objective, cause, givenSeq }: RunStep) => ({
+  kind: 'solution' as const,
   objective,
   cause: cause?.id,
+  givenSeq,
 });
 
 /** Takes one step as its guide says. `solution` is the whole solution, to which it belongs. */

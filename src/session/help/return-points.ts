@@ -1,5 +1,5 @@
-import { isIncidentCommand } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
+import { listOwnCommands } from '../counterfactual/suspect-actions.ts';
 import type { Session } from '../session-types.ts';
 import { findOccurrenceTime, listOccurrences } from './milestones.ts';
 import type { ReturnPoint } from './plan-types.ts';
@@ -13,7 +13,7 @@ const RECENT_POINTS = 4;
 export function listReturnPoints(session: Session): readonly ReturnPoint[] {
   const { world } = session.frame();
   const start = session.base?.world.now ?? 0;
-  const actions = session.deeds().filter(({ command }) => !isIncidentCommand(command.type));
+  const actions = listOwnCommands(session);
   const faultTimes = listOccurrences(world).map((id) => findOccurrenceTime(world, id) ?? 0);
   const points: ReturnPoint[] = [];
   for (let kept = actions.length; kept >= 0; kept--) {
@@ -42,14 +42,14 @@ export function forkAt(session: Session, point: ReturnPoint): Session {
 }
 
 /**
- * Finds the latest point that `works`. Beyond the recent ones, it doubles its stride and then bisects, because a
+ * Finds the first point that `matches`. Beyond the first few, it doubles its stride and then bisects, because a
  * mistake spoils every later point.
  */
-export function findLatestPoint(
-  points: readonly ReturnPoint[],
-  works: (point: ReturnPoint) => boolean,
-): ReturnPoint | undefined {
-  const test = (index: number) => points[index] !== undefined && works(points[index]);
+export function findFirstMatch<Point>(
+  points: readonly Point[],
+  matches: (point: Point) => boolean,
+): Point | undefined {
+  const test = (index: number) => points[index] !== undefined && matches(points[index]);
   let [failed, found] = [-1, 0];
   while (!test(found)) {
     if (found >= points.length - 1) return undefined;

@@ -1,5 +1,11 @@
 import type { Command, FaultId, IncidentCause, World } from '#domain';
-import { isIncidentCommand, isObjectiveUnlocked, listUnfixedCauses } from '#domain/selectors';
+import {
+  isIncidentCommand,
+  isObjectiveUnlocked,
+  listRedundancyWeaknesses,
+  listUnfixedCauses,
+  rows,
+} from '#domain/selectors';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import { getGuide } from '../guides/guides.ts';
 import { canStartLevel, getInitialWorld } from '../initial-world.ts';
@@ -7,12 +13,14 @@ import { memoizeByLevelAndSeed } from '../memoize.ts';
 import { worldToScriptTarget } from '../play-script.ts';
 import { findLatestFault, hasUnresolvedPlaceholders } from '../script-placeholders.ts';
 import { runScriptOnTarget } from '../script-runner.ts';
-import { findMetTime } from './milestones.ts';
+import { findMetTime, listChangedObjectives } from './milestones.ts';
 
 /** A step of the reference solution, with what playing the solution shows about its purpose. */
 export interface SolutionStep extends CompiledScriptStep {
   /** The fault that the step responds to, and to which its placeholders refer. */
   readonly fault?: FaultId | undefined;
+  /** The latest fault before the step in the solution's own run. */
+  readonly follows?: FaultId | undefined;
   /** The objective that the step serves. */
   readonly objective?: string | undefined;
   /** The cause of a case that the step helps to fix. */
@@ -50,11 +58,31 @@ function findCause(script: readonly CompiledScriptStep[], worlds: readonly World
   return fixed ?? (step.for === undefined ? undefined : causes.at(-1));
 }
 
-/** Returns the open objective that the solution meets first. */
-const findObjective = (world: World, end: World): string | undefined =>
-  world.goal.objectives
-    .filter((one) => one.metAt === null && isObjectiveUnlocked(world, one))
-    .toSorted((a, b) => (findMetTime(end, a.id) ?? 0) - (findMetTime(end, b.id) ?? 0))[0]?.id;
+/**
+ * Lists the objective of each step: one whose lack has changed by the next step, or else one for which no later step
+ * accounts, or else the open one that the solution meets first.
+ */
+function listObjectives(worlds: readonly World[]): readonly (string | undefined)[] {
+  const end = worlds.at(-1) as World;
+  const later: (string | undefined)[] = [];
+  for (const [index, world] of [...worlds.slice(0, -1).entries()].toReversed()) {
+    const next = worlds[index + 1] as World;
+    const unmet = world.goal.objectives
+      .filter(({ metAt }) => metAt === null)
+      .toSorted((a, b) => (findMetTime(end, a.id) ?? 0) - (findMetTime(end, b.id) ?? 0));
+    const open = unmet.filter((one) => isObjectiveUnlocked(world, one)).map(({ id }) => id);
+    const [changed, lacking] = [next, end].map((one) => listChangedObjectives(world, one));
+    // A lab can begin with a cable for the redundancy that it checks later.
+    const isCabled =
+      world.goal.incident === undefined && rows(next, 'cable').length > rows(world, 'cable').length;
+    const isSafer =
+      isCabled && listRedundancyWeaknesses(next).length < listRedundancyWeaknesses(world).length;
+    const early = unmet.find(({ predicate }) => isSafer && predicate.kind === 'redundancyRestored')?.id;
+    const unclaimed = open.find((id) => lacking?.includes(id) && !later.includes(id));
+    later.unshift(open.find((id) => changed?.includes(id)) ?? early ?? unclaimed ?? open[0]);
+  }
+  return later;
+}
 
 function play(level: CompiledLevel, seed: number) {
   const moments: Moment[] = [];
@@ -67,10 +95,11 @@ function play(level: CompiledLevel, seed: number) {
   return { moments, worlds: [...moments.map(({ world }) => world), target.world()] };
 }
 
-/** Plays a session's reference solution once, and returns the steps that act on the system. */
-export const traceSolution = memoizeByLevelAndSeed((level: CompiledLevel, seed): readonly SolutionStep[] => {
+/** Plays a session's reference solution once, and returns the steps that act on the system, and the worlds between them. */
+export const traceSolution = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
   const { moments, worlds } = canStartLevel(level, seed) ? play(level, seed) : { moments: [], worlds: [] };
   const commands = moments.map(({ command }) => command);
+  const objectives = listObjectives(worlds);
   const steps = level.reference.map((step, index): SolutionStep => {
     const moment = moments[index];
     if (moment === undefined) return { ...step, expects: true };
@@ -84,10 +113,11 @@ export const traceSolution = memoizeByLevelAndSeed((level: CompiledLevel, seed):
     return {
       ...step,
       fault: hasWaited || hasUnresolvedPlaceholders(step.command) ? fault : undefined,
-      objective: findObjective(moment.world, worlds.at(-1) ?? moment.world),
+      follows: fault,
+      objective: objectives[index],
       cause: findCause(level.reference, worlds, index),
       expects: before === false || (isPress ? false : undefined),
     };
   });
-  return steps.filter(({ command }) => !isIncidentCommand(command.type));
+  return { steps: steps.filter(({ command }) => !isIncidentCommand(command.type)), worlds };
 });

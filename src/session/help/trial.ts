@@ -8,6 +8,7 @@ import { getActor } from '../play-script.ts';
 import type { Procedure } from '../repairs/procedure.ts';
 import type { Session } from '../session-types.ts';
 import { deriveGate } from './gate.ts';
+import { listChangedObjectives } from './milestones.ts';
 import type { Obstacle, PlannedStep, Purpose, Rest } from './plan-types.ts';
 import { hasTimedWork, isAtRest } from './rest.ts';
 
@@ -17,6 +18,8 @@ const TRANSITION_TIMEOUT_MS = minutes(30);
 interface State {
   readonly session: Session;
   readonly steps: readonly PlannedStep[];
+  /** The worlds just before and just after each step, in turn. */
+  readonly worlds: readonly World[];
   /** The time of the latest step, and the worlds that have been passed since then. */
   readonly since: number;
   readonly passed: readonly World[];
@@ -50,7 +53,7 @@ export class Trial {
   static start(run: Session, budget: WorkBudget): Trial {
     const { now } = run.frame().world;
     const session = run.fork(now);
-    return new Trial({ session, steps: [], since: now, passed: [], obstacle: null }, budget);
+    return new Trial({ session, steps: [], worlds: [], since: now, passed: [], obstacle: null }, budget);
   }
 
   get session(): Session {
@@ -62,6 +65,9 @@ export class Trial {
   get steps(): readonly PlannedStep[] {
     return this.state.steps;
   }
+  get worlds(): readonly World[] {
+    return this.state.worlds;
+  }
   get obstacle(): Obstacle | null {
     return this.state.obstacle;
   }
@@ -71,6 +77,17 @@ export class Trial {
   /** The time since the latest step. */
   get waitedMs(): number {
     return this.world.now - this.state.since;
+  }
+
+  /** Records which objectives the repairs since an earlier state have affected. */
+  labelRepairs(earlier: Trial): void {
+    const objectives = listChangedObjectives(earlier.world, this.world);
+    const steps = this.steps.map((step, index) =>
+      index >= earlier.steps.length && step.purpose.kind === 'repair'
+        ? { ...step, purpose: { ...step.purpose, objectives } }
+        : step,
+    );
+    this.state = { ...this.state, steps };
   }
 
   copy(): Trial {
@@ -106,14 +123,21 @@ export class Trial {
       return 'rejected';
     this.budget.spend('command');
     const { world } = this;
-    const { steps, passed, since } = this.state;
+    const { steps, worlds, passed, since } = this.state;
     const session = this.session.fork(world.now);
     session.submit(command, getActor(command));
     const after = session.frame().world;
     if (after.goal.unsafeActs.length > world.goal.unsafeActs.length) return 'unsafe';
     if (purpose.kind !== 'close' && !isChanged(world, after)) return 'needless';
     const step = { command, purpose, ...deriveGate(world, passed, command, since) };
-    this.state = { ...this.state, session, steps: [...steps, step], since: world.now, passed: [] };
+    this.state = {
+      ...this.state,
+      session,
+      steps: [...steps, step],
+      worlds: [...worlds, world, after],
+      since: world.now,
+      passed: [],
+    };
     return 'given';
   }
 

@@ -79,7 +79,7 @@ export function listProblems({ world, session, budget }: Trial): readonly Proble
   const isUrgent = listNeglectedServices(world).length > 0;
   const conflicts = listConflicts(world, matchSteps(session));
   return [
-    ...(isUrgent ? [...damage, ...faults] : [...faults, ...damage]),
+    ...(isUrgent ? [...listDamage(world, ['groupStopped']), ...damage, ...faults] : [...faults, ...damage]),
     ...conflicts,
     ...weaknesses,
     ...moved,
@@ -101,6 +101,7 @@ export const tryRepair = (trial: Trial, problem: Problem): boolean =>
     for (const group of listStopped().filter((one) => !wasStopped.some((other) => isSameProblem(one, other))))
       copy.attempt((on) => run(on, group) && !isProblemPresent(on.world, group));
     copy.waitForRest('all', (world) => !isProblemPresent(world, problem));
+    copy.labelRepairs(trial);
     return !copy.isRunning || !isProblemPresent(copy.world, problem);
   });
 

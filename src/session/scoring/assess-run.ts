@@ -81,6 +81,10 @@ function listOwnFailedTests(session: Session, reference: ReferenceRun): readonly
   return failed.filter((one) => one === failed.find(({ fault }) => fault === one.fault));
 }
 
+/** Returns the assessment that a run has, or would have if it ended now. */
+export const getAssessment = (session: Session): Assessment | undefined =>
+  session.report().outcome === 'running' ? assessRun(session) : session.report().assessment;
+
 /** Answers the verdict's questions for a finished run by comparing it with the reference solution. */
 export function assessRun(session: Session): Assessment {
   const { world } = session.frame();

@@ -54,9 +54,6 @@ describe('timeline mark tone', () => {
 });
 
 describe('command and event descriptions', () => {
-  const translate = ((key: string, params: object) =>
-    `${key} ${JSON.stringify(params)}`) as unknown as Translate;
-
   it('name the target of a command', () => {
     const plug = { type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/1' } as const;
     expect(describeCommand(plug, translateEnglish)).toBe('Connect NIC1 of NODE1 to port 1 of LAN-SW1');

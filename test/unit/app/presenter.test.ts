@@ -272,13 +272,19 @@ describe('the slides of a case', () => {
   it('show the three most common findings', () => {
     const listRuns = (cause: string, count: number) =>
       Array.from({ length: count }, (_, index): ReviewedRun => {
-        const detail = { kind: 'unfixedCause', cause, wasFixed: false, step: null } as const;
+        const detail = {
+          kind: 'fact',
+          fact: { kind: 'cause', cause },
+          rank: 'handover',
+          status: 'mistake',
+          claims: [],
+        } as const;
         const findings = [{ ...detail, id: `cause.${cause}`, at: null, action: null }];
         const seat = `${cause}${index}`;
-        return { seat, attempt: 1, trainees: [seat], isCompleted: false, endMs: 1, findings };
+        return { seat, attempt: 1, trainees: [seat], isCompleted: true, endMs: 1, findings };
       });
     const runs = [...listRuns('a', 1), ...listRuns('b', 3), ...listRuns('c', 2), ...listRuns('d', 4)];
-    const common = listCommonFindings([{ activity: 'lab', levelId: level.id, runs }]);
+    const common = listCommonFindings([{ activity: 'lab', levelId: level.id, runs, unstarted: [] }]);
     const contents = listDebriefContents(level, level.texts['en'] ?? expect.fail(), [], [], common);
     const shown = contents.flatMap((one) => (one.kind === 'finding' ? one.common.example.finding.id : []));
     expect(shown).toEqual(['cause.d', 'cause.b', 'cause.c']);

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import { initI18n, loadTranslations } from '#i18n';
-import { type Actor, minutes } from '#kernel';
-import { createSession, listFindingsAsItStands, type Session } from '#session';
-import { describeMissingStep } from '../../../src/app/classroom/instructor/findings/finding-name.ts';
+import { type Actor, exhaust, minutes } from '#kernel';
+import { analyzeRunStepwise, createSession, type Session } from '#session';
+import { nameFinding } from '../../../src/app/classroom/instructor/findings/finding-name.ts';
 import { createEventFormatter } from '../../../src/app/play/debrief/event-formatter.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
@@ -26,8 +26,8 @@ function describeLastCommand(session: Session): string {
 }
 
 it('names the step that a stuck trainee omitted', () => {
-  const [finding = expect.fail()] = listFindingsAsItStands(startNodeAs('trainee:ben'));
-  expect(describeMissingStep(finding)).toMatch(/^The missing step is “Connect : NIC1 of NODE2/);
+  const [finding = expect.fail()] = exhaust(analyzeRunStepwise(startNodeAs('trainee:ben'))).findings;
+  expect([finding.status, nameFinding(finding)]).toEqual(['unfinished', 'NODE2 has no cable to LAN-SW1']);
 });
 
 it.each([

@@ -3,7 +3,11 @@ import type { ClassFindings } from '#classroom';
 import type { Command } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { DAY_MS, ms } from '#kernel';
-import { listCommonFindings } from '../../../src/app/classroom/instructor/findings/common-findings.ts';
+import {
+  listCommonFindings,
+  listNotBegun,
+  nameCommonFinding,
+} from '../../../src/app/classroom/instructor/findings/common-findings.ts';
 import { nameFinding } from '../../../src/app/classroom/instructor/findings/finding-name.ts';
 import { buildFindingsTable } from '../../../src/app/classroom/instructor/findings/findings-export.ts';
 import {
@@ -12,6 +16,7 @@ import {
 } from '../../../src/app/classroom/instructor/findings/topic-results.ts';
 import { loadTopicSlide } from '../../../src/app/platform/progress/find-topic.ts';
 import type { VerifierRequest } from '../../../src/server/verifier/verifier-requests.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
@@ -92,7 +97,9 @@ async function work(trainee: CourseTrainee, commands: readonly Command[], ends: 
   });
   const { session, timed } = client.desk;
   for (const command of commands) {
-    timed.advanceTo(ms(session.frame().world.now + 10_000));
+    // A server needs time to start.
+    const hasStarted = session.log().at(-1)?.command.type === 'pressPowerButton';
+    timed.advanceTo(ms(session.frame().world.now + (hasStarted ? 300_000 : 10_000)));
     expect(session.submit(command)).toMatchObject({ ok: true });
   }
   client.play({ entries: [], endMs: session.frame().world.now + (ends ? DAY_MS : 1000) });
@@ -103,7 +110,8 @@ async function work(trainee: CourseTrainee, commands: readonly Command[], ends: 
 }
 
 const summarize = ({ labs }: ClassFindings) =>
-  listCommonFindings(labs).map(({ example, topic, occurrences, participants }) => ({
+  listCommonFindings(labs).map(({ kind, example, topic, occurrences, participants }) => ({
+    kind,
     name: nameFinding(example.finding),
     topic,
     trainees: occurrences.map(({ name }) => name),
@@ -113,7 +121,7 @@ const summarize = ({ labs }: ClassFindings) =>
 const listNames = (prefix: string, count: number) =>
   Array.from({ length: count }, (_, index) => `${prefix} ${index + 1}`);
 
-it('three planted mistakes head the list of a class of 30, and an erased trainee leaves it', async () => {
+it('two planted mistakes head the list of a class of 30, and an erased trainee leaves it', async () => {
   const groups = [
     [listNames('Ada', 8), WORK.correct],
     [listNames('Ben', 6), WORK.onePath],
@@ -126,10 +134,10 @@ it('three planted mistakes head the list of a class of 30, and an erased trainee
       await work(await join(name), commands, commands !== WORK.onePath && index % 2 === 0);
   await course.setState(0, 'closed');
   const { rows } = await course.gradebook();
-  expect(verifier.analyses).toBe(0);
+  await expect.poll(() => verifier.analyses, { timeout: 30_000 }).toBe(13);
 
   const findings = await course.findings();
-  expect(summarize(findings)).toEqual([
+  expect(summarize(findings).filter(({ kind }) => kind === 'mistake')).toMatchObject([
     {
       name: 'Both power supplies of NODE1 were on PDU-A',
       topic: 'hardware/power',
@@ -142,16 +150,18 @@ it('three planted mistakes head the list of a class of 30, and an erased trainee
       trainees: listNames('Cleo', 7),
       participants: 30,
     },
-    {
-      name: expect.stringContaining('NODE2'),
-      topic: 'hardware/storage',
-      trainees: listNames('Ben', 6),
-      participants: 30,
-    },
   ]);
+  const reasons = listCommonFindings(findings.labs).flatMap(({ kind, occurrences }) =>
+    kind === 'stuck' ? occurrences : [],
+  );
+  expect(
+    reasons
+      .filter(({ finding }) => /^NODE2 .* storage path/.test(nameFinding(finding)))
+      .map(({ name }) => name),
+  ).toEqual(listNames('Ben', 6));
   expect((await course.findings(course.activities[0])).labs).toEqual(findings.labs);
-  // The four gold runs need no analysis, and no run is analyzed twice.
-  expect(verifier.analyses).toBe(26);
+  // No run is analyzed twice.
+  expect(verifier.analyses).toBe(30);
   expect((await course.gradebook()).rows).toEqual(rows);
 
   const erased = rows.find(({ name }) => name === 'Dan 1') ?? expect.fail();
@@ -159,6 +169,74 @@ it('three planted mistakes head the list of a class of 30, and an erased trainee
   const remaining = await course.findings();
   expect(summarize(remaining)[0]).toMatchObject({ trainees: listNames('Dan', 9).slice(1), participants: 29 });
   expect(JSON.stringify(remaining)).not.toMatch(new RegExp(`Dan 1|${erased.cells[0]?.seat}`));
+});
+
+it('tells the mistakes of a class of 30 from its unfinished work, whether or not they were corrected (F7, F8)', async () => {
+  const level = getBuiltInLevel('51-cable-the-cluster');
+  course = await CourseClient.create(server.trainer, [level.id]);
+  await course.setState(0, 'current');
+  const steps = level.reference.map(({ command }) => command);
+  const wrongPorts = {
+    cord: ['NODE1/psu2', 'PDU-A/out4'],
+    path: ['NODE1/hba2', 'ARRAY1/a1'],
+    network: ['NODE1/nic2', 'LAN-SW1/4'],
+  } as const;
+  type Mistake = keyof typeof wrongPorts;
+  /** Plugs each of these cables into the wrong port first. */
+  const withMistakes = (corrected: readonly Mistake[], left: readonly Mistake[] = []) =>
+    steps.flatMap((step): readonly Command[] => {
+      const mistake = [...corrected, ...left].find(
+        (one) => step.type === 'connectCable' && step.from === wrongPorts[one][0],
+      );
+      if (mistake === undefined || step.type !== 'connectCable') return [step];
+      const wrong = {
+        ...step,
+        to: wrongPorts[mistake][1],
+        ...(mistake === 'network' && { cableKind: 'lan' as const }),
+      };
+      return left.includes(mistake) ? [wrong] : [wrong, { type: 'disconnectCable', port: step.from }, step];
+    });
+  const upTo = (commands: readonly Command[], port: string) =>
+    commands.slice(0, commands.findLastIndex((one) => one.type === 'connectCable' && one.from === port) + 1);
+  const groups = {
+    Flawless: [5, steps],
+    Cord: [6, upTo(withMistakes([], ['cord']), 'NODE1/psu2')],
+    Mended: [4, withMistakes(['cord'])],
+    Three: [3, upTo(withMistakes(['network'], ['cord', 'path']), 'NODE1/hba2')],
+    Paths: [2, withMistakes(['path', 'network'])],
+    Slow: [4, steps.slice(0, 1)],
+    Half: [2, upTo(steps, 'NODE1/hba2')],
+    Idle: [2, []],
+  } as const;
+  const names = (...keys: (keyof typeof groups)[]) =>
+    keys.flatMap((key) => listNames(key, groups[key][0])).sort();
+  for (const [key, [count, commands]] of Object.entries(groups))
+    for (const name of listNames(key, count))
+      await work(await join(name), commands, commands.length >= steps.length);
+  for (const name of listNames('Absent', 2)) await join(name);
+  await course.setState(0, 'closed');
+  await expect.poll(async () => (await course.findings()).pending, { timeout: 60_000 }).toBe(0);
+  const { labs } = await course.findings();
+  const cards = listCommonFindings(labs).map((common) => {
+    const list = (isCorrected: boolean) =>
+      common.occurrences.flatMap((one) => (one.isCorrected === isCorrected ? one.name : []));
+    return [common.kind, nameCommonFinding(common), list(false), list(true)];
+  });
+  expect(cards).toEqual([
+    ['mistake', 'Both power supplies of NODE1 were on PDU-A', names('Cord', 'Three'), names('Mended')],
+    ['mistake', 'A storage cable of NODE1 added no independent path', names('Three'), names('Paths')],
+    ['mistake', 'A network cable of NODE1 added no independent network', [], names('Three', 'Paths')],
+    ['stuck', 'Cable NODE1', names('Cord', 'Slow', 'Three'), []],
+    ['stuck', 'Cable NODE2 like NODE1', names('Half'), []],
+  ]);
+  expect(labs.map(listNotBegun)).toEqual([[...listNames('Absent', 2), ...names('Idle')]]);
+  // A corrected mistake is shown while it can still be seen.
+  const { finding } =
+    listCommonFindings(labs)[0]?.occurrences.find(({ isCorrected }) => isCorrected) ?? expect.fail();
+  expect(finding.scene).toMatchObject({
+    moment: { logLength: 2 },
+    place: { view: 'rack', part: 'NODE1/psu2' },
+  });
 });
 
 it('marks a mistake that a later attempt corrected, and exports it', async () => {
@@ -169,9 +247,9 @@ it('marks a mistake that a later attempt corrected, and exports it', async () =>
   await work(await join('Bert'), WORK.powerCut, true);
   const table = buildFindingsTable(await course.findings(), new Map([[course.activities[0] ?? '', 'Lab 1']]));
   expect(table).toEqual([
-    ['Name', 'Activity', 'Attempt', 'Finding ID', 'Finding', 'Corrected later'],
-    ['Anna', 'Lab 1', 1, 'unsafe.powerCut', 'Cut the power to a running device', 'yes'],
-    ['Bert', 'Lab 1', 1, 'unsafe.powerCut', 'Cut the power to a running device', 'no'],
+    ['Name', 'Activity', 'Attempt', 'Finding ID', 'Finding', 'Corrected', 'Status'],
+    ['Anna', 'Lab 1', 1, 'unsafe.powerCut', 'Cut the power to a running device', 'yes', 'Mistake'],
+    ['Bert', 'Lab 1', 1, 'unsafe.powerCut', 'Cut the power to a running device', 'no', 'Mistake'],
   ]);
 });
 

@@ -8,7 +8,7 @@ import {
   formatReportLines,
   formatUnfixedCauseLines,
 } from '../../../src/cli/report-text.ts';
-import { findMistakesStepwise } from '../../../src/session/counterfactual/find-mistakes.ts';
+import { MistakeSearch } from '../../../src/session/counterfactual/find-mistakes.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart, playTimed } from '../../support/timed-run.ts';
 
@@ -128,7 +128,7 @@ describe('mistakes', () => {
     const toggles = [...Array(70).keys()].map(
       (index) => [index * 3, index % 2 === 0 ? offline : online] as const,
     );
-    expect([...findMistakesStepwise(playTimed(healthy, 1, toggles, 220))].length).toBeLessThan(50);
+    expect([...new MistakeSearch(playTimed(healthy, 1, toggles, 220)).run()].length).toBeLessThan(50);
   });
 });
 

@@ -16,7 +16,7 @@ import {
   scriptedOperator,
 } from '#session';
 import { computeCounterfactualsStepwise } from '../../../src/session/counterfactual/compute-counterfactuals.ts';
-import { findMistakesStepwise } from '../../../src/session/counterfactual/find-mistakes.ts';
+import { MistakeSearch } from '../../../src/session/counterfactual/find-mistakes.ts';
 import { WorkBudget } from '../../../src/session/counterfactual/work-budget.ts';
 import { computeSaveChecksum } from '../../../src/session/save-file.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -155,7 +155,9 @@ describe('the analysis of a run', () => {
   it('still lists the unsafe acts if its budget covers no replay, but claims no saving', () => {
     const budget = new WorkBudget(0);
     const lost = lab.report().lostUserMs / 60_000;
-    expect(exhaust(findMistakesStepwise(lab, budget))).toMatchObject([{ rule: 'constraint', without: lost }]);
+    expect(exhaust(new MistakeSearch(lab, budget).run())).toMatchObject([
+      { rule: 'constraint', without: lost },
+    ]);
     expect(budget.isExhausted()).toBe(true);
     expect(findMistakes(lab)[0]?.without).toBeLessThan(lost);
     expect(exhaust(computeCounterfactualsStepwise(lab, new WorkBudget(0)))).toEqual([]);

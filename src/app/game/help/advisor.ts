@@ -4,6 +4,7 @@ import { followPlan, type HelpPlan, isFollowedExactly, type NextStep } from '#se
 import type { ReadableStore } from '../../platform/store/external-store.ts';
 import type { Game } from '../game.ts';
 import { modes } from '../modes.ts';
+import { findFocus, getHintRequests } from './hint-requests.ts';
 import { createPlanner, type Planner } from './planner.ts';
 
 /** The delay after a change, which lets the commands of one button press arrive together. */
@@ -18,8 +19,9 @@ class Advisor implements ReadableStore<NextStep | null> {
   private readonly game: Game;
   private readonly planner: Planner;
   private readonly listeners = new Set<() => void>();
-  /** The latest plan, and the world for which it was requested. */
-  private latest: { readonly plan: HelpPlan; readonly world: World } | null = null;
+  /** The latest plan, and the world and objective for which it was requested. */
+  private latest: { readonly plan: HelpPlan; readonly world: World; readonly focus: string | null } | null =
+    null;
   private cached: { readonly world: World; readonly plan: unknown; readonly step: NextStep | null } | null =
     null;
   private isSearching = false;
@@ -34,6 +36,7 @@ class Advisor implements ReadableStore<NextStep | null> {
   get = (): NextStep | null => {
     const { cached, latest } = this;
     const { world } = this.game.session.frame();
+    if (latest !== null && ![latest.focus, null].includes(findFocus(this.game))) return null;
     if (cached?.world === world && cached.plan === latest?.plan) return cached.step;
     const found = world.goal.outcome === 'running' ? this.follow(world) : ({ kind: 'none' } as const);
     const step =
@@ -45,7 +48,11 @@ class Advisor implements ReadableStore<NextStep | null> {
   subscribe = (listener: () => void): (() => void) => {
     const { session, pacer } = this.game;
     if (this.listeners.size === 0) {
-      this.subscriptions = [session.subscribe(this.scheduleUpdate), pacer.subscribe(this.scheduleUpdate)];
+      this.subscriptions = [
+        session.subscribe(this.scheduleUpdate),
+        pacer.subscribe(this.scheduleUpdate),
+        getHintRequests(this.game).focus.subscribe(this.scheduleUpdate),
+      ];
       this.setTimer(this.update, 0);
     }
     this.listeners.add(listener);
@@ -91,14 +98,16 @@ class Advisor implements ReadableStore<NextStep | null> {
   private async search(): Promise<void> {
     const { session, mode, isLed, undoHistory } = this.game;
     const { world } = session.frame();
+    const focus = findFocus(this.game);
     this.isSearching = true;
     const canUndo = modes[mode].commands !== 'team' && !isLed.get();
     const plan = await this.planner.plan({
       canUndo,
+      focus,
       joined: undoHistory.groupedCommandSeqs(),
       previous: this.latest?.plan ?? null,
     });
-    this.latest = { plan, world };
+    this.latest = { plan, world, focus };
     this.isSearching = false;
     this.scheduleUpdate();
   }

@@ -1,4 +1,4 @@
-import { describeMissingPart, describeProblem } from '#content';
+import { describeMissingPart, describeProblem, formatPortLabel } from '#content';
 import type { World } from '#domain';
 import { listScoredServices } from '#domain/selectors';
 import { t, translate } from '#i18n';

@@ -1,5 +1,6 @@
 import { loadModule } from 'virtual:learning-path';
 import type { CauseKind, Command } from '#domain';
+import type { Finding } from '#session';
 import { moduleRoute } from '../routes/module-route.ts';
 import { findModule, findModuleOfLevel } from './course-order.ts';
 import { TOPICS } from './topics.ts';
@@ -30,12 +31,23 @@ export const findTopicOfLevel = (levelId: string): string | null =>
 export const findTopicOfSource = (fact: string | undefined, page: string | undefined): string | null =>
   findTopic('fact', fact) ?? findTopic('page', page) ?? null;
 
+/** Returns the command that a finding is about: the trainee's, or else the one that was due. */
+export const findCommandOf = ({ action, advice }: Finding): Command | null =>
+  action ?? advice?.at(-1)?.command ?? null;
+
+/** The findings that are taught by the topic of their command. */
+const BY_COMMAND = ['step', 'outage', 'deadEnd', 'wiring', 'conflict', 'damage'];
+
 function findSpecificTopic({ id, step, causeKind }: TopicSubject): string | undefined {
-  const [group = '', name] = id.split('.');
-  if (name === undefined) return findTopic('other', id);
+  const [group = '', name] = id.replace(/^(unfinished|notBegun)\./, '').split('.');
+  if (name === undefined) return findTopic('other', group);
   if (group === 'cause') return findTopic(group, causeKind);
-  if (group === 'step' && step?.type === 'connectCable') return findTopic(group, step.cableKind);
-  return findTopic(group === 'outage' || group === 'deadEnd' ? 'step' : group, name);
+  // A second feed does not help against the power button.
+  if (name === 'powerCut' && step?.type.endsWith('PowerButton')) return findTopic(group, 'keepRunning');
+  if (!BY_COMMAND.includes(group)) return findTopic(group, name);
+  return (
+    findTopic('step', step?.type === 'connectCable' ? step.cableKind : name) ?? findTopic('step', step?.type)
+  );
 }
 
 /**

@@ -59,7 +59,7 @@ export interface RecurringFinding {
 export function listRecurringFindings(history: FindingHistory): readonly RecurringFinding[] {
   // A cause, an objective or a step means the same only within one level.
   const getKey = ({ levelId }: ReviewedRun, { id }: StoredFinding) =>
-    /^(cause|undone|step)\./.test(id) ? `${levelId} ${id}` : id;
+    /(^|\.)(cause|undone|step|objective)\./.test(id) ? `${levelId} ${id}` : id;
   const latest = history.filter((run) => history.findLast(({ levelId }) => levelId === run.levelId) === run);
   const open = new Map(
     latest.flatMap((run) =>

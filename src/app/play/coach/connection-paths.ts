@@ -7,14 +7,13 @@ import type { ConsolePath } from './console-path-model.ts';
 const address = (label: string, value: string, why: string) =>
   ({ kind: 'address', label, value, why }) as const;
 
-/** Builds the path to a connection's TCP/IP settings. Returns null if a field must be cleared, which no control kind does. */
+/** Builds the path to a connection's TCP/IP settings. */
 export function buildAddressPath(
   { node, adapter, ...settings }: CommandOf<'configureConnection'>,
   world: World,
-): ConsolePath | null {
+): ConsolePath {
   const { name = '', gateway = '', dns = [] } = findConnection(world, { node, adapter }) ?? {};
-  if ((gateway !== '' && settings.gateway === '') || dns.length > settings.dns.length) return null;
-  const of = (key: 'address' | 'mask' | 'gateway' | 'preferred') =>
+  const of = (key: 'address' | 'mask' | 'gateway' | 'preferred' | 'alternate') =>
     t(`consoles-windows:network.tcpip.${key}`);
   const sheet = t('consoles-windows:network.properties.title', { name });
   const status = t('consoles-windows:network.state.title', { name });
@@ -43,15 +42,31 @@ export function buildAddressPath(
         t(isPrivate ? 'coach:field.privateAddress' : 'coach:field.publicAddress'),
       ),
       address(of('mask'), settings.mask, t('coach:field.mask')),
-      ...(settings.gateway === ''
-        ? []
-        : [address(of('gateway'), settings.gateway, t('coach:field.gateway'))]),
-      ...settings.dns.slice(0, 1).map((server) => address(of('preferred'), server, t('coach:field.dns'))),
+      // A field is also listed if it has to be cleared.
+      ...(settings.gateway || gateway
+        ? [
+            address(
+              of('gateway'),
+              settings.gateway,
+              t(isPrivate ? 'coach:values.privateAddress' : 'coach:field.gateway'),
+            ),
+          ]
+        : []),
+      ...(['preferred', 'alternate'] as const).flatMap((key, index) =>
+        settings.dns[index] || dns[index]
+          ? address(
+              of(key),
+              settings.dns[index] ?? '',
+              t(isPrivate ? 'coach:values.privateAddress' : 'coach:field.dns'),
+            )
+          : [],
+      ),
       {
         kind: 'open',
         button: t('consoles-windows:network.properties.tcpipProperties'),
         line: t('consoles-windows:network.properties.item.tcpip'),
-        value: describeStaticAddress({ ...settings, preferredDns: settings.dns[0] ?? '' }, translate),
+        // The summary omits the alternate DNS server, so a change to it shows only as pending.
+        value: `${describeStaticAddress({ ...settings, preferredDns: settings.dns[0] ?? '' }, translate)}${dns[1] === settings.dns[1] ? '' : ` ${t('consoles-windows:network.properties.pending')}`}`,
       },
     ],
   };

@@ -64,8 +64,11 @@ function findDriveName(world: World, disk: number): string | null {
   return volume ? `${volume.letter}:` : null;
 }
 
+const explainLetter = (letter: string) =>
+  t(letter === 'Q' ? 'coach:field.quorumLetter' : 'coach:field.letter');
+
 const letterField = (letter: string) =>
-  choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, t('coach:field.letter'));
+  choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, explainLetter(letter));
 
 const resourceTypeField = (type: ResourceTypeName): GuidedField =>
   choice(
@@ -130,7 +133,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
           t('consoles-windows:disk.menu.new.basic'),
           t('consoles-windows:disk.partitionWizard.title'),
         ),
-        valuesReason: t('coach:field.letter'),
+        valuesReason: explainLetter(letter),
         fields: [
           letterField(letter),
           text(t('consoles-windows:disk.partitionWizard.label'), label, t('coach:field.volumeLabel')),

@@ -52,7 +52,7 @@ function toValue(field: GuidedField, fields: readonly GuidedField[]): Omit<Guide
   if (field.kind === 'radio') return { label, value: t('coach:summary.selected') };
   if (field.kind === 'box')
     return { label, value: t(field.isOn ? 'coach:summary.selected' : 'coach:summary.cleared') };
-  return { label, value: field.value };
+  return { label, value: field.value || t('coach:summary.empty') };
 }
 
 /** Summarizes a dialog box or wizard with all of its values. `current` is the highlighted field. */

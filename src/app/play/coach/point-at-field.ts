@@ -36,7 +36,7 @@ const pointers: { readonly [K in GuidedField['kind']]: Point<K> } = {
     const group = findFieldControl(dialog, label, '.c-ip');
     const parts = [...(group?.querySelectorAll('input') ?? [])];
     if (parts.some((part) => part.disabled)) return null;
-    if (parts.map((part) => part.value).join('.') === value) return null;
+    if (parts.map((part) => part.value).join(value && '.') === value) return null;
     return pointAtInput(parts, { value, label });
   },
   choice(dialog, { label, value }) {
@@ -110,7 +110,10 @@ function pointAtInput(
   const parts = inputs.length > 1 ? value.split('.') : [value];
   return {
     ...pointAtControl(first),
-    what: t(isPrefix ? 'coach:type' : 'coach:replace', { value, name: withoutColon(label) }),
+    what: t(value === '' ? 'coach:clear' : isPrefix ? 'coach:type' : 'coach:replace', {
+      value,
+      name: withoutColon(label),
+    }),
     perform: () => {
       for (const [index, input] of inputs.entries()) setInputValue(input, parts[index] ?? '');
     },

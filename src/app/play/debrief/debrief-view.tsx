@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
-import { getLevelActivity, listFixes } from '#session';
+import { getLevelActivity, type Moment } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
@@ -36,7 +36,7 @@ import { ShareResultCard } from './share-result.tsx';
 import { DebriefTimeline } from './timeline.tsx';
 import { listInterruptions, listTimelineNotes } from './timeline-notes.ts';
 import { useFindingHistory } from './use-finding-history.ts';
-import { useBackgroundReplays } from './use-replays.ts';
+import { getAnalysis, useBackgroundReplays } from './use-replays.ts';
 import { DowntimeCard, Verdict } from './verdict.tsx';
 import { endedBeforeService } from './verdict-text.ts';
 import './debrief.css';
@@ -78,7 +78,8 @@ function LabDebrief(props: DebriefViewProps) {
   const isSolo = mode === 'solo';
   // A fork is stored as a solo run, so this browser must have its level.
   const canFork = useResolvedValue(async () => isSolo || isLocalLevel(services, session), session.level.hash);
-  const resumeFrom = (time: number) => continueInSolo(services, session.fork(ms(time)));
+  const retryFrom = ({ at, logLength }: Moment) => continueInSolo(services, session.fork(ms(at), logLength));
+  const resumeFrom = (at: number) => retryFrom({ at, logLength: session.log().length });
   const text = useMemo(
     () => getLocalizedLevelText(session.level, i18n.language, world),
     [session, i18n.language, world],
@@ -95,11 +96,12 @@ function LabDebrief(props: DebriefViewProps) {
   };
   const run = { session, world, report, titleOf, nameCause };
   useFindingHistory(run, replays.search, isSolo && back === undefined);
-  const fixes = useMemo(() => (report.medal === 'gold' ? listFixes(session) : []), [session, report]);
+  const { fixes = [], findings: all = [] } = getAnalysis(replays.search);
+  const corrected = all.filter(({ rank }) => rank === 'corrected');
   const hasFinding = isOver
     ? report.medal !== 'gold' && report.assessment !== undefined
     : mode === 'watch' || classRun?.isReview === true;
-  const hasLeadCard = hasFinding || (isOver && fixes.length > 0);
+  const hasLeadCard = hasFinding || (isOver && fixes.length + corrected.length > 0);
   const scores = isOver && !endedBeforeService(report) && (
     <>
       <DowntimeCard report={report} horizonMs={session.level.horizonMs} />
@@ -125,11 +127,11 @@ function LabDebrief(props: DebriefViewProps) {
               run={run}
               search={replays.search}
               onShow={showOnTimeline}
-              onRetry={canFork && back === undefined ? resumeFrom : null}
+              onRetry={canFork && back === undefined ? retryFrom : null}
               isGraded={!isSolo}
             />
           ) : (
-            isOver && <FixesCard run={run} fixes={fixes} />
+            hasLeadCard && <FixesCard run={run} fixes={fixes} corrected={corrected} />
           )}
           <Card as="section" id="debrief-timeline" className="debrief-card" aria-labelledby="timeline-title">
             <DebriefTimeline

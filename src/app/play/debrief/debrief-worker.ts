@@ -31,7 +31,7 @@ export interface ReplayRequest {
   readonly save: unknown;
 }
 
-/** A message from the worker: first the reference run, then search progress, then the search result. */
+/** A message from the worker: first search progress, then the search result, and then the reference run. */
 export type ReplayWorkerMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceTimeline }
   | { readonly kind: 'progress'; readonly share: number }
@@ -63,20 +63,20 @@ function playReferenceRun(own: Session): ReferenceTimeline {
   };
 }
 
-/** Plays the reference solution and searches a save for avoidable downtime, and posts the results. */
+/** Analyzes a save and plays its reference solution, and posts the results. */
 function runReplays({ save }: ReplayRequest): void {
   const opened = openSave(save, () => null);
   if (!opened.ok) {
     send({ kind: 'failed' });
     return;
   }
-  // Do not reveal the solution while the run is in progress.
-  const isOver = opened.value.frame().world.goal.outcome !== 'running';
-  if (isOver) send({ kind: 'reference', run: playReferenceRun(opened.value) });
   const search = analyzeRunStepwise(opened.value);
   let step = search.next();
   for (; step.done !== true; step = search.next()) send({ kind: 'progress', share: step.value });
   send({ kind: 'found', ...step.value });
+  // Do not reveal the solution while the run is in progress.
+  const isOver = opened.value.frame().world.goal.outcome !== 'running';
+  if (isOver) send({ kind: 'reference', run: playReferenceRun(opened.value) });
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<ReplayRequest>) => runReplays(data));

@@ -1,17 +1,16 @@
-import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, translateFor } from '#content';
 import type { FixableWeaknessId } from '#domain';
 import { translate } from '#i18n';
-import { type Finding, findSaving, forkWithFixes, reviewActions, type Saving } from '#session';
+import { type Finding, forkWithFixes, withoutAnswers } from '#session';
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
-import { ActionNotes, formatMinutes } from './action-notes.tsx';
-import { type CounterfactualSearchState, getReplays } from './use-replays.ts';
+import { ActionNotes } from './action-notes.tsx';
+import { type CounterfactualSearchState, getAnalysis } from './use-replays.ts';
 import { formatFinding, type JudgedRun } from './verdict-text.ts';
 import './findings-card.css';
 
@@ -49,15 +48,9 @@ interface Props {
 export function FindingsCard(props: Props) {
   const { t } = useTranslation('debrief');
   const { run, search } = props;
-  const replays = getReplays(search);
-  const items = useMemo(
-    () =>
-      reviewActions(run.session, replays).map((finding) => ({
-        finding,
-        saving: replays && findSaving(finding, replays),
-      })),
-    [run.session, replays],
-  );
+  const { findings = [] } = getAnalysis(search);
+  const isRunning = run.report.outcome === 'running';
+  const items = isRunning ? withoutAnswers(findings, run.world.goal.incident !== undefined) : findings;
   return (
     <SectionCard
       className="debrief-card case-card"
@@ -76,29 +69,25 @@ export function FindingsCard(props: Props) {
       {items.length > 0 && (
         <ol className="findings-list">
           {items.map((item) => (
-            <FindingItem key={JSON.stringify(item.finding)} {...props} {...item} />
+            <FindingItem key={formatFinding(item, run)} {...props} finding={item} />
           ))}
         </ol>
       )}
-      {items.some(({ saving }) => saving !== null) && (
+      {items.some(({ cost }) => cost !== undefined) && (
         <p className="debrief-when">{t('finding.aboutReplays')}</p>
       )}
-      <ActionNotes
-        run={run}
-        search={search}
-        blamesAction={items.some(({ finding }) => finding.action !== null)}
-      />
+      <ActionNotes run={run} search={search} blamesAction={items.some(({ action }) => action !== null)} />
     </SectionCard>
   );
 }
 
-function FindingItem(props: Props & { readonly finding: Finding; readonly saving: Saving | null }) {
+function FindingItem(props: Props & { readonly finding: Finding }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
-  const { run, finding, saving } = props;
-  const fixes = saving?.fixes ?? [];
+  const { run, finding } = props;
+  const { at, cost, related = [] } = finding;
+  const fixes = cost?.weaknesses ?? [];
   const [fix] = fixes;
-  const at = finding.at ?? (fix === undefined ? null : Math.max(0, fix.outage - 1));
   return (
     <li>
       <p>
@@ -114,7 +103,19 @@ function FindingItem(props: Props & { readonly finding: Finding; readonly saving
           />
         </p>
       )}
-      {saving !== null && <SavingBar run={run} saving={saving} />}
+      {related.map(({ command, at }) => (
+        <p key={`${at} ${JSON.stringify(command)}`} className="debrief-when">
+          {t('finding.related', {
+            action: describeCommand(command, translate),
+            time: formatSimulatedClock(run.world, at),
+          })}
+        </p>
+      ))}
+      {cost && (
+        <div className="findings-bar" aria-hidden="true">
+          <span style={{ inlineSize: `${100 - (100 * cost.userMs) / run.report.lostUserMs}%` }} />
+        </div>
+      )}
       {at !== null && (
         <div className="app-row">
           {props.canFork && fix !== undefined && (
@@ -131,31 +132,5 @@ function FindingItem(props: Props & { readonly finding: Finding; readonly saving
         </div>
       )}
     </li>
-  );
-}
-
-function SavingBar({ run, saving }: { readonly run: JudgedRun; readonly saving: Saving }) {
-  const { t } = useTranslation('debrief');
-  const { together, fixes, without, lostUserMinutes } = saving;
-  const figures = { without: formatMinutes(without), lost: formatMinutes(lostUserMinutes) };
-  return (
-    <>
-      {together.map(({ command, at }) => (
-        <p key={`${at} ${JSON.stringify(command)}`} className="debrief-when">
-          {t('finding.related', {
-            action: describeCommand(command, translate),
-            time: formatSimulatedClock(run.world, at),
-          })}
-        </p>
-      ))}
-      <p>
-        {fixes.length > 0
-          ? t('finding.withFix', { ...figures, count: fixes.length })
-          : t('finding.without', { ...figures, count: 1 + together.length })}
-      </p>
-      <div className="findings-bar" aria-hidden="true">
-        <span style={{ inlineSize: `${(100 * without) / lostUserMinutes}%` }} />
-      </div>
-    </>
   );
 }

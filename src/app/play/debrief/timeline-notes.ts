@@ -1,11 +1,11 @@
 import { describeCommand } from '#content';
 import type { World } from '#domain';
 import { t, translate } from '#i18n';
-import type { Session, TimedCommand } from '#session';
+import { type Session, type TimedCommand, withoutAnswers } from '#session';
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import type { TimelineNote } from './timeline-model.ts';
-import type { CounterfactualSearchState } from './use-replays.ts';
+import { type CounterfactualSearchState, getAnalysis } from './use-replays.ts';
 
 const actionTones = { mistake: 'harm', outage: 'risk', needless: 'work' } as const;
 
@@ -58,7 +58,10 @@ export function listTimelineNotes(
     tone: actionTones[kind],
     text: t(`debrief:timeline.note.${kind}`, { action: describeCommand(command, translate) }),
   });
-  const { mistakes = [], needlessChanges = [] } = search.kind === 'found' ? search : {};
+  const { findings: all = [], needlessChanges = [] } = getAnalysis(search);
+  const mistakes = (findings === null ? withoutAnswers(all, true) : all)
+    .filter((one) => one.kind !== 'outage' || one.how !== 'sideEffect')
+    .flatMap(({ at, action: command }) => (command ? { at: at ?? 0, command } : []));
   const injections = (injected === undefined ? [] : [injected]).map(
     ({ at, text }): TimelineNote => ({
       at,

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { i18n } from '#i18n';
-import { type Finding, listFindings } from '#session';
+import type { Finding } from '#session';
+import { findCommandOf } from '../../platform/progress/find-topic.ts';
 import {
   FINDING_HISTORY_KEY,
   mergeFindingHistories,
@@ -17,8 +18,10 @@ function toStored(finding: Finding, run: JudgedRun): StoredFinding {
   return {
     id: finding.id,
     text: formatFinding(finding, run),
-    step: 'step' in finding ? finding.step : null,
-    causeKind: causes.find(({ id }) => finding.kind === 'unfixedCause' && id === finding.cause)?.kind,
+    step: findCommandOf(finding),
+    causeKind: causes.find(
+      ({ id }) => finding.kind === 'fact' && 'cause' in finding.fact && id === finding.fact.cause,
+    )?.kind,
   };
 }
 
@@ -38,7 +41,9 @@ export function useFindingHistory(
       levelId: session.level.id,
       language: i18n.language,
       time: Date.now(),
-      findings: listFindings(session, search).map((finding) => toStored(finding, run)),
+      findings: search.findings
+        .filter(({ rank }) => rank !== 'note' && rank !== 'corrected')
+        .map((finding) => toStored(finding, run)),
     };
     void openCrossTabStore(storage, FINDING_HISTORY_KEY, parseFindingHistory).then((store) =>
       store.change((history) => mergeFindingHistories(history, [reviewed])),

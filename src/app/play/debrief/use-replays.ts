@@ -3,18 +3,14 @@ import type { RunAnalysis, Session } from '#session';
 import { prepareHistory } from '../../game/history/prepare-history.ts';
 import type { ReferenceTimeline, ReplayRequest, ReplayWorkerMessage } from './debrief-worker.ts';
 
-/** The state of the search for avoidable downtime. `share` is its progress, from 0 to 1. */
+/** The state of a run's analysis. `share` is its progress, from 0 to 1. */
 export type CounterfactualSearchState =
   | { readonly kind: 'searching'; readonly share: number }
   | Extract<ReplayWorkerMessage, { kind: 'found' | 'failed' }>;
 
-const NO_RESULTS = { mistakes: [], spared: [], wayOut: null };
-
-/** Returns what findings can be derived from, or null while the search is running. */
-export const getReplays = (
-  search: CounterfactualSearchState,
-): Pick<RunAnalysis, keyof typeof NO_RESULTS> | null =>
-  search.kind === 'searching' ? null : search.kind === 'found' ? search : NO_RESULTS;
+/** Returns the analysis, which is empty until the search has ended. */
+export const getAnalysis = (search: CounterfactualSearchState): Partial<RunAnalysis> =>
+  search.kind === 'found' ? search : {};
 
 /** The results received from the replay worker so far. */
 export interface ReplayResults {
@@ -22,7 +18,7 @@ export interface ReplayResults {
   readonly reference: ReferenceTimeline | null;
 }
 
-/** Plays the reference solution in a worker, and replays the run without its mistakes and weaknesses. */
+/** Analyzes the run and plays the reference solution in a worker. */
 export function useBackgroundReplays(session: Session): ReplayResults {
   const [search, setSearch] = useState<CounterfactualSearchState>({ kind: 'searching', share: 0 });
   const [reference, setReference] = useState<ReferenceTimeline | null>(null);

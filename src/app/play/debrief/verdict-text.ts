@@ -1,5 +1,12 @@
 import { countAllEmptyMailboxes } from '#cluster-view';
-import { describeFinding, describeUnsafeAct, describeWeakness, joinFindingText } from '#content';
+import {
+  describeFinding,
+  describeUnsafeAct,
+  describeWeakness,
+  type FindingContext,
+  joinFindingText,
+  translateFor,
+} from '#content';
 import { getMedalLimits, type Medal, type MedalLimits, type ScoreReport, type World } from '#domain';
 import { countScoredUsers, listUnfixedCauses } from '#domain/selectors';
 import { formatNumber, t, translate } from '#i18n';
@@ -157,13 +164,13 @@ export function listAnswers(run: JudgedRun): readonly VerdictAnswer[] {
   ];
 }
 
+export const getFindingContext = (run: JudgedRun): FindingContext => ({
+  translate: translateFor(run.world, translate),
+  formatTime: (at) => formatSimulatedClock(run.world, at),
+  formatUserMinutes,
+  nameObjective: run.titleOf,
+  nameCause: run.nameCause,
+});
+
 export const formatFinding = (finding: Finding, run: JudgedRun): string =>
-  joinFindingText(
-    describeFinding(finding, {
-      translate,
-      formatTime: (at) => formatSimulatedClock(run.world, at),
-      formatUserMinutes,
-      nameObjective: run.titleOf,
-      nameCause: run.nameCause,
-    }),
-  );
+  joinFindingText(describeFinding(finding, getFindingContext(run)));

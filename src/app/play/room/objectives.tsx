@@ -1,10 +1,12 @@
-import { useCallback, useSyncExternalStore } from 'react';
+import { useCallback, useEffect, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
-import { isActionable } from '../../game/help/hint-requests.ts';
+import { findFocus, getHintRequests, isActionable, revealHints } from '../../game/help/hint-requests.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { LazyHints } from './help/lazy-hints.tsx';
 import { ColleagueTask } from './objectives/colleague-task.tsx';
@@ -24,6 +26,12 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
   const world = useThrottledWorld(session);
   useHints(game);
   const views = director.objectives();
+  const store = getHintRequests(game).focus;
+  const [asked, focus] = [useStore(store), findFocus(game)];
+  // If a met objective is undone later, its hints stay closed until the trainee asks again.
+  useEffect(() => {
+    if (asked !== null && asked !== focus) store.set(null);
+  }, [store, asked, focus]);
   const text = getLocalizedLevelText(session.level, i18n.language, world);
   return (
     <section className="side-part" aria-labelledby="objectives-title">
@@ -51,7 +59,27 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
             <ColleagueTask view={view} text={text} />
             <MissingParts game={game} view={view} />
             {(view.state === 'open' || view.isUndone) && game.can.hints && (
-              <LazyHints game={game} view={view} text={text} count={view.hintsShown} total={view.hints} />
+              <>
+                <LazyHints
+                  game={game}
+                  view={view}
+                  text={text}
+                  count={view.id === focus ? view.hintsShown : 0}
+                  total={view.hints}
+                />
+                {view.id !== focus && view.hints > 0 && isActionable(game, view) && (
+                  <ActionButton
+                    size="small"
+                    kind="quiet"
+                    aria-label={t('objectives.whyOpenFor', {
+                      objective: text?.objectives[view.id]?.title ?? view.id,
+                    })}
+                    onPress={() => revealHints(game, view, Math.max(1, view.hintsShown))}
+                  >
+                    {t('objectives.whyOpen')}
+                  </ActionButton>
+                )}
+              </>
             )}
           </li>
         ))}

@@ -111,7 +111,10 @@ const compare = (
   kinds: readonly CauseKind[],
 ) => ({
   isComponentCorrect: components.includes(component),
-  isCauseCorrect: kinds.includes(cause) || (kinds[0] !== undefined && broaderKinds[kinds[0]] === cause),
+  isCauseCorrect:
+    (kinds.includes(cause) || (kinds[0] !== undefined && broaderKinds[kinds[0]] === cause)) &&
+    // Any device can fail, so this says nothing about what happened unless it names the right one.
+    (cause !== 'hardwareFailure' || components.includes(component)),
 });
 
 const compareWithFault = (world: World, diagnosis: Diagnosis, { faultKind, target, hit }: InjectedFault) =>

@@ -1,10 +1,12 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { World } from '../../core/world.ts';
+import { canRollForward } from '../../exchange/databases/backup-history.ts';
 import { coversEveryDay } from '../../exchange/databases/backup-schedules.ts';
 import { estimateBackupMs } from '../../exchange/databases/backups.ts';
 import { overlapsMaintenanceWindow } from '../../exchange/databases/online-maintenance.ts';
 import { areBackupsScheduled, areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
 import type { BackupSchedule } from '../../exchange/databases/world.ts';
+import { storesOf } from '../../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
 import {
   backupDriveLetter,
@@ -54,7 +56,11 @@ export function listStoreBackupGaps(
   if (server.storageGroups.some(({ circularLogging }) => circularLogging))
     return missing('circularLogging', params);
   if (condition.beforePack !== undefined) return missing('backupBeforeSetup', params);
-  return missing(condition.fresh === true ? 'backupStale' : 'backupMissing', params);
+  if (condition.fresh === true) return missing('backupStale', params);
+  const stores = storesOf(server).flatMap((placed) =>
+    canRollForward(world, server, placed) ? [] : placed.store.name,
+  );
+  return missing('backupMissing', { ...params, stores: stores.join(', ') });
 }
 
 /** Says why a node has no usable ASR backup set. */

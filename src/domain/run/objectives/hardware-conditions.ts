@@ -69,6 +69,13 @@ export function listPowerSourcesOf(world: World, device: Device): readonly Devic
   return [...sources].slice(1);
 }
 
+/** Returns the nearest power source to which each of a device's two or more cords leads. A free inlet leads to none. */
+export function findSharedPowerSource(world: World, device: Device): string | undefined {
+  const inlets = listDevicePorts(world, device).filter(({ portKind }) => portKind === 'inlet');
+  const chains = inlets.map(({ id }) => listPowerSourcesOf(world, { ...device, ports: [id] }));
+  return chains[1]?.find((source) => chains.every((chain) => chain.includes(source)))?.name;
+}
+
 export function listSupplyGaps(
   world: World,
   { source, includes = [], excludes = [] }: PredicateOf<'sourceSupplies'>,

@@ -72,7 +72,7 @@ describe('a technician', () => {
       toMs: minutes(13),
     });
     expect(describeCommand({ type: 'callTechnician', ...full }, translateEnglish)).toMatch(
-      /log drive.* → EVS1$/,
+      /\(Full log drive: EVS1\)$/,
     );
   });
 

@@ -1,19 +1,23 @@
 import type { ClassFindings, ReportedFinding, ReviewedRun } from '#classroom';
-import { findTopicOfFinding } from '../../../platform/progress/find-topic.ts';
+import { i18n, selectTranslation } from '#i18n';
+import { findCommandOf, findTopicOfFinding } from '../../../platform/progress/find-topic.ts';
 import { countById } from '../presenter/tallies.ts';
 import { nameFinding } from './finding-name.ts';
+
+type Lab = ClassFindings['labs'][number];
 
 /** One trainee's latest run with a finding. */
 export interface Occurrence {
   readonly name: string;
   readonly run: ReviewedRun;
   readonly finding: ReportedFinding;
-  /** Whether the trainee has since completed the lab without it. */
+  /** Whether the trainee corrected it in that run, or has since completed the lab without it. */
   readonly isCorrected: boolean;
 }
 
-/** A finding and the trainees who have it, in one lab. */
+/** A mistake and the trainees who made it, or an objective and the trainees who are stuck at it, in one lab. */
 export interface CommonFinding {
+  readonly kind: 'mistake' | 'stuck';
   readonly key: string;
   readonly activity: string;
   readonly topic: string | null;
@@ -24,45 +28,91 @@ export interface CommonFinding {
   readonly participants: number;
 }
 
-/** After a run's first finding, these kinds usually describe what followed from it. */
-const CONSEQUENCES: readonly ReportedFinding['kind'][] = [
-  'exposure',
-  'missingPart',
-  'omittedStep',
-  'openProblem',
-  'waiting',
-];
+const findTopic = (finding: ReportedFinding, { levelId }: Lab) =>
+  findTopicOfFinding({ ...finding, step: findCommandOf(finding) }, levelId);
 
-/** Keeps one mistake from filling the list with its consequences. */
+const sortRuns = ({ runs }: Lab) => runs.toSorted((a, b) => a.attempt - b.attempt);
+
+const getLatestRuns = (lab: Lab): ReadonlyMap<string, ReviewedRun> =>
+  new Map(sortRuns(lab).flatMap((run) => run.trainees.map((name) => [name, run] as const)));
+
+/** After a run's first finding, waiting and a failed test usually follow from it. */
 const listMistakes = ({ findings }: ReviewedRun): readonly ReportedFinding[] =>
   (findings ?? []).filter(
-    (one, index) => index === 0 || !CONSEQUENCES.includes(one.kind) || ('isInitial' in one && one.isInitial),
+    ({ status, kind }, index) =>
+      status === 'mistake' && (index === 0 || !['waiting', 'failedTest'].includes(kind)),
   );
 
-function listLabFindings({ activity, levelId, runs }: ClassFindings['labs'][number]): CommonFinding[] {
-  const groups = new Map<string, { topic: string | null; byName: Map<string, Occurrence> }>();
-  const ordered = runs.toSorted((a, b) => a.attempt - b.attempt);
-  const latest = new Map(ordered.flatMap((run) => run.trainees.map((name) => [name, run] as const)));
-  // Of several findings with the same ID, the run's first one is kept.
-  for (const run of ordered)
-    for (const finding of listMistakes(run).toReversed()) {
-      // An omitted power cord and an omitted network cable have the same ID.
-      const topic = findTopicOfFinding(finding, levelId);
-      const key = `${activity} ${finding.id} ${topic}`;
-      const group = groups.get(key) ?? { topic, byName: new Map<string, Occurrence>() };
-      groups.set(key, group);
-      for (const name of run.trainees) {
-        const last = latest.get(name) ?? run;
-        const isCorrected = last.isCompleted && last.findings?.every(({ id }) => id !== finding.id) === true;
-        group.byName.set(name, { name, run, finding, isCorrected });
-      }
-    }
-  return [...groups].flatMap(([key, { topic, byName }]) => {
+/** Groups occurrences by key. Of a trainee's occurrences in a group, the last one is kept. */
+function group(
+  kind: CommonFinding['kind'],
+  lab: Lab,
+  all: readonly Occurrence[],
+  getKey: (one: Occurrence) => string,
+) {
+  const participants = getLatestRuns(lab).size;
+  return [...new Set(all.map(getKey))].sort().flatMap((key): CommonFinding[] => {
+    const byName = new Map(all.filter((one) => getKey(one) === key).map((one) => [one.name, one]));
     const occurrences = [...byName.values()].sort((a, b) => a.name.localeCompare(b.name));
     const [example] = countById(occurrences.map((one) => ({ ...one, id: nameFinding(one.finding) })));
-    return example ? { key, activity, topic, occurrences, example, participants: latest.size } : [];
+    const { activity } = lab;
+    return example
+      ? [
+          {
+            kind,
+            key: `${activity} ${kind} ${key}`,
+            activity,
+            topic: findTopic(example.finding, lab),
+            occurrences,
+            example,
+            participants,
+          },
+        ]
+      : [];
   });
 }
+
+function listLabMistakes(lab: Lab): readonly CommonFinding[] {
+  const latest = getLatestRuns(lab);
+  const isOpenIn = ({ findings }: ReviewedRun, { id }: ReportedFinding) =>
+    findings?.some((one) => one.id === id && one.correctedAt === undefined) ?? true;
+  const occurrences = sortRuns(lab).flatMap((run) =>
+    listMistakes(run)
+      // Of several with the same ID, the first one that is still open stands for the run.
+      .toReversed()
+      .toSorted((a, b) => Number(a.correctedAt === undefined) - Number(b.correctedAt === undefined))
+      .flatMap((finding) =>
+        run.trainees.map((name) => {
+          const last = latest.get(name) ?? run;
+          const isCorrected = !isOpenIn(run, finding) || (last.isCompleted && !isOpenIn(last, finding));
+          return { name, run, finding, isCorrected };
+        }),
+      ),
+  );
+  // A wrong power cord and a wrong network cable can have the same ID.
+  return group('mistake', lab, occurrences, ({ finding }) => `${finding.id} ${findTopic(finding, lab)}`);
+}
+
+const hasActed = ({ runs }: Lab, name: string): boolean =>
+  runs.some((run) => run.trainees.includes(name) && (run.isCompleted || run.hasActed !== false));
+
+/** Groups the trainees who have begun a lab, and have never completed it, by where their latest run stopped. */
+function listLabStops(lab: Lab): readonly CommonFinding[] {
+  const completed = new Set(lab.runs.flatMap(({ isCompleted, trainees }) => (isCompleted ? trainees : [])));
+  const occurrences = [...getLatestRuns(lab)].flatMap(([name, run]) => {
+    const [finding] = run.findings ?? [];
+    return finding && hasActed(lab, name) && !completed.has(name)
+      ? { name, run, finding, isCorrected: false }
+      : [];
+  });
+  return group('stuck', lab, occurrences, ({ run }) => run.stoppedAt?.id ?? '');
+}
+
+/** Lists the trainees who have not started a lab, or have changed nothing in it. */
+export const listNotBegun = (lab: Lab): readonly string[] =>
+  [
+    ...new Set([...lab.unstarted, ...[...getLatestRuns(lab).keys()].filter((name) => !hasActed(lab, name))]),
+  ].sort((a, b) => a.localeCompare(b));
 
 const countWhere = ({ occurrences }: CommonFinding, matches: (one: Occurrence) => boolean): number =>
   occurrences.filter(matches).length;
@@ -70,14 +120,18 @@ const countWhere = ({ occurrences }: CommonFinding, matches: (one: Occurrence) =
 const isOpen = ({ isCorrected }: Occurrence): boolean => !isCorrected;
 const isFirst = ({ run, finding }: Occurrence): boolean => run.findings?.[0] === finding;
 
-/** Lists the findings that the most trainees have first. Ties go to the one that is less often corrected. */
-export const listCommonFindings = (labs: ClassFindings['labs']): readonly CommonFinding[] =>
-  labs
-    .flatMap(listLabFindings)
-    .sort(
-      (a, b) =>
-        b.occurrences.length - a.occurrences.length ||
-        countWhere(b, isOpen) - countWhere(a, isOpen) ||
-        countWhere(b, isFirst) - countWhere(a, isFirst) ||
-        a.key.localeCompare(b.key),
-    );
+/** The largest group comes first. Ties go to the one that is less often corrected, and then keep the labs' order. */
+const compare = (a: CommonFinding, b: CommonFinding): number =>
+  b.occurrences.length - a.occurrences.length ||
+  countWhere(b, isOpen) - countWhere(a, isOpen) ||
+  countWhere(b, isFirst) - countWhere(a, isFirst);
+
+/** Lists the mistakes, and then the objectives at which trainees are stuck (F7). */
+export const listCommonFindings = (labs: readonly Lab[]): readonly CommonFinding[] =>
+  [listLabMistakes, listLabStops].flatMap((list) => labs.flatMap(list).sort(compare));
+
+/** Names a mistake, or the objective at which trainees are stuck. */
+export function nameCommonFinding({ kind, example: { finding, run } }: CommonFinding): string {
+  const objective = kind === 'stuck' && selectTranslation(run.stoppedAt?.titles ?? {}, i18n.language);
+  return objective || nameFinding(finding);
+}

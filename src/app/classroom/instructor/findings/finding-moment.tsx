@@ -2,7 +2,6 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { joinFindingText } from '#content';
 import { ms } from '#kernel';
-import { locateFinding } from '#session';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { PlaceFigure } from '../../../play/debrief/place-figure.tsx';
@@ -17,16 +16,15 @@ import type { CommonFinding, Occurrence } from './common-findings.ts';
 import { explainFinding, nameFinding } from './finding-name.ts';
 import './findings.css';
 
-/** Shows where a finding happened, on the rack or in the console. Something left undone is shown at the run's end. */
+/** Shows where a finding happened, on the rack or in the console, at a moment when it can be seen. */
 export function FindingMoment({ occurrence: { run, finding } }: { readonly occurrence: Occurrence }) {
   const { t } = useTranslation('courses');
   const api = useInstructorApi();
-  const { seat, attempt, endMs } = run;
+  const { seat, attempt } = run;
   const replayed = useResolvedValue(() => replaySeatAttempt(api, seat, attempt), `${seat} ${attempt}`);
   const session = replayed?.ok ? replayed.value.session : null;
-  const at = finding.at ?? endMs;
-  const world = useMemo(() => session?.worldAt(ms(at)), [session, at]);
-  const place = world && locateFinding(world, finding);
+  const { moment, place } = finding.scene ?? {};
+  const world = useMemo(() => moment && session?.worldAt(ms(moment.at), moment.logLength), [session, moment]);
   return (
     <div className="finding-moment">
       {replayed === null && <p role="status">{t('loading')}</p>}
@@ -61,6 +59,7 @@ export function MomentDialog(props: {
               onChange={setName}
             />
           )}
+          <p className="class-quiet">{t('review.debrief')}</p>
           <p>
             <CodeText text={joinFindingText(explainFinding(finding))} />
           </p>

@@ -6,9 +6,10 @@ import { CodeText } from '../../../shell/code-text.tsx';
 import { ActionButton, LinkButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { localize } from '../../../shell/module-title.ts';
-import type { CommonFinding } from './common-findings.ts';
+import { countById } from '../presenter/tallies.ts';
+import { type CommonFinding, nameCommonFinding } from './common-findings.ts';
 import { MomentDialog } from './finding-moment.tsx';
-import { describeMissingStep, nameFinding } from './finding-name.ts';
+import { nameFinding } from './finding-name.ts';
 import type { TopicResult } from './topic-results.ts';
 
 interface CardProps {
@@ -27,9 +28,9 @@ function ReviewCard(props: {
   const titleId = useId();
   return (
     <Card as="li" className="review-card">
-      <h3 id={titleId}>
+      <h4 id={titleId}>
         <CodeText text={props.title} />
-      </h3>
+      </h4>
       {props.children}
       <div className="app-row">
         {onShow && (
@@ -59,21 +60,34 @@ export function FindingCard(
   const { common, lab, result, slide, showsNames } = props;
   const { occurrences, example, participants } = common;
   const [isShown, setShown] = useState(false);
-  const title = nameFinding(example.finding);
+  const name = nameFinding(example.finding);
   const listNames = (isCorrected: boolean) =>
     occurrences.flatMap((one) => (one.isCorrected === isCorrected ? one.name : [])).join(', ');
-  const others = occurrences.filter(({ finding }) => nameFinding(finding) !== title).length;
-  const facts = [lab, others > 0 && t('review.similar', { count: others })].filter(Boolean);
-  // Runs with the same symptom can lack different steps.
-  const [step, ...otherSteps] = new Set(occurrences.map(({ finding }) => describeMissingStep(finding)));
+  const others = occurrences.filter(({ finding }) => nameFinding(finding) !== name).length;
+  const isStuck = common.kind === 'stuck';
+  const corrected = occurrences.filter(({ isCorrected }) => isCorrected).length;
+  const facts = [lab, others > 0 && !isStuck && t('review.similar', { count: others })].filter(Boolean);
+  const reasons = countById(occurrences.map((one) => ({ id: nameFinding(one.finding) })));
+  const listNamesFor = (reason: string) =>
+    occurrences.flatMap((one) => (nameFinding(one.finding) === reason ? one.name : [])).join(', ');
   return (
-    <ReviewCard title={title} slide={slide} onShow={() => setShown(true)}>
-      {step && otherSteps.length === 0 && <p>{step}</p>}
+    <ReviewCard title={nameCommonFinding(common)} slide={slide} onShow={() => setShown(true)}>
       <p>
         <strong>{t('review.trainees', { trainees: occurrences.length, count: participants })}</strong>
-        {showsNames && listNames(false) !== '' && `: ${listNames(false)}`}
+        {showsNames && !isStuck && listNames(false) !== '' && `: ${listNames(false)}`}
       </p>
-      {showsNames && listNames(true) !== '' && <p>{t('review.corrected', { names: listNames(true) })}</p>}
+      {corrected > 0 && (
+        <p>
+          {t('review.corrected', { count: corrected })}
+          {showsNames && `: ${listNames(true)}`}
+        </p>
+      )}
+      {isStuck &&
+        reasons.map(({ id, count }) => (
+          <p key={id}>
+            <CodeText text={`${id} (${showsNames ? listNamesFor(id) : count})`} />
+          </p>
+        ))}
       {facts.length > 0 && <p className="class-quiet">{facts.join(' · ')}</p>}
       {result && <WrongAnswerLists result={result} slide={slide} showsNames={showsNames} />}
       {isShown && <MomentDialog common={common} showsNames={showsNames} onClose={() => setShown(false)} />}

@@ -5,7 +5,7 @@ import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { loadTopicSlide, type TopicSlide } from '../../../platform/progress/find-topic.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
-import { listCommonFindings } from './common-findings.ts';
+import { type CommonFinding, listCommonFindings, listNotBegun } from './common-findings.ts';
 import { FindingCard, TopicCard } from './review-cards.tsx';
 import { listAnsweredTopics, listTopicResults, withinModules } from './topic-results.ts';
 import { useClassFindings } from './use-class-findings.ts';
@@ -23,16 +23,25 @@ interface ListProps {
   readonly taughtModules?: readonly string[];
 }
 
+const countMisses = (findings: ClassFindings | null): number =>
+  findings?.questions.flatMap(({ missedBy }) => missedBy).length ?? 0;
+
 /** Lists what a course or an activity should teach again, and to whom. It reloads when `version` changes. */
 export function ReviewList(props: ListProps & { readonly id: string; readonly version?: string }) {
   const { t } = useTranslation('courses');
   const { findings, problem } = useClassFindings(props.id, props.version);
+  const taught = findings && withinModules(findings, props.taughtModules ?? []);
+  const untaught = countMisses(findings) - countMisses(taught);
   const status = findings ? t('review.pending', { count: findings.pending }) : t('loading');
   return (
     <>
       <ApiErrorNotice problem={problem} />
       {findings?.pending !== 0 && problem === null && <p role="status">{status}</p>}
-      {findings && <Lists {...props} findings={withinModules(findings, props.taughtModules ?? [])} />}
+      {taught && <Lists {...props} findings={taught} hasOmissions={untaught + taught.pretestMisses > 0} />}
+      {untaught > 0 && <p className="class-quiet">{t('review.untaught', { count: untaught })}</p>}
+      {findings !== null && findings.pretestMisses > 0 && (
+        <p className="class-quiet">{t('review.pretest', { count: findings.pretestMisses })}</p>
+      )}
       {findings !== null && findings.failed > 0 && (
         <p className="class-quiet">{t('review.failed', { count: findings.failed })}</p>
       )}
@@ -50,7 +59,10 @@ function useTopicSlides(topics: readonly string[]): ReadonlyMap<string, TopicSli
   return loaded ?? known;
 }
 
-function Lists({ findings, ...props }: ListProps & { readonly findings: ClassFindings }) {
+function Lists({
+  findings,
+  ...props
+}: ListProps & { readonly findings: ClassFindings; readonly hasOmissions: boolean }) {
   const { t } = useTranslation('courses');
   const { limit, showsNames, activityNames, moduleId } = props;
   const common = listCommonFindings(findings.labs);
@@ -63,12 +75,16 @@ function Lists({ findings, ...props }: ListProps & { readonly findings: ClassFin
       !topics.includes(topic) && (activityNames || questions.length > 0 || topic.startsWith(`${moduleId}/`)),
   );
   const getCardProps = (topic: string | null) => ({ slide: slides.get(topic ?? '') ?? null, showsNames });
-  const isEmpty = common.length + others.length + findings.pending === 0;
-  return (
-    <>
-      {isEmpty && <p className="class-quiet">{t('review.none')}</p>}
-      <Cards limit={limit} name="findings">
-        {common.map((one) => (
+  const notBegun = findings.labs
+    .map((lab) => ({ ...lab, names: listNotBegun(lab) }))
+    .filter(({ names }) => names.length > 0);
+  const isEmpty =
+    common.length + others.length + findings.pending + findings.failed === 0 && !props.hasOmissions;
+  const renderCards = (kind: CommonFinding['kind']) => (
+    <Cards limit={limit} name={kind}>
+      {common
+        .filter((one) => one.kind === kind)
+        .map((one) => (
           <FindingCard
             key={one.key}
             {...getCardProps(one.topic)}
@@ -80,8 +96,24 @@ function Lists({ findings, ...props }: ListProps & { readonly findings: ClassFin
             )}
           />
         ))}
-      </Cards>
-      {common.length > 0 && others.length > 0 && <p className="class-quiet">{t('review.otherTopics')}</p>}
+    </Cards>
+  );
+  return (
+    <>
+      {isEmpty && <p className="class-quiet">{t('review.none')}</p>}
+      {renderCards('mistake')}
+      {renderCards('stuck')}
+      {notBegun.length > 0 && <h3>{t('review.status.notBegun')}</h3>}
+      {notBegun.map(({ activity, names }) => (
+        <p key={activity}>
+          <strong>
+            {[activityNames?.get(activity), t('review.count', { count: names.length })]
+              .filter(Boolean)
+              .join(' · ')}
+          </strong>
+          {showsNames && `: ${names.join(', ')}`}
+        </p>
+      ))}
       <Cards limit={limit} name="topics">
         {others.map((one) => (
           <TopicCard key={one.topic} {...getCardProps(one.topic)} result={one} />
@@ -93,7 +125,7 @@ function Lists({ findings, ...props }: ListProps & { readonly findings: ClassFin
 
 function Cards(props: {
   readonly limit: number;
-  readonly name: 'findings' | 'topics';
+  readonly name: CommonFinding['kind'] | 'topics';
   readonly children: readonly ReactNode[];
 }) {
   const { t } = useTranslation('courses');
@@ -102,6 +134,7 @@ function Cards(props: {
   if (children.length === 0) return null;
   return (
     <>
+      <h3>{t(`review.heading.${name}`)}</h3>
       <ol className="review-cards">{showsAll ? children : children.slice(0, limit)}</ol>
       {children.length > limit && (
         <div>

@@ -75,8 +75,10 @@ export function listTopicResults(
       },
       questions: questions
         .filter(({ missedBy }) => missedBy.length > 0)
-        .sort((a, b) => b.missedBy.length - a.missedBy.length),
+        .sort((a, b) => b.missedBy.length - a.missedBy.length || a.id.localeCompare(b.id)),
     };
   });
-  return results.filter((one) => countAffected(one) > 0).sort((a, b) => countAffected(b) - countAffected(a));
+  return results
+    .filter((one) => countAffected(one) > 0)
+    .sort((a, b) => countAffected(b) - countAffected(a) || a.topic.localeCompare(b.topic));
 }

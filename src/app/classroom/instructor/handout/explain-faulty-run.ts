@@ -10,7 +10,6 @@ import {
   filterByVariants,
   getLevelActivity,
   instantiateLevel,
-  listFindings,
   runScriptAsTrainee,
   type Session,
 } from '#session';
@@ -56,8 +55,6 @@ export function* explainFaultyRun(level: HandoutLevel, run: FaultyRun): Generato
   const script = filterByVariants(listVariants(seed), run.script);
   runScriptAsTrainee(session, script, level.setup.deadlineMs + WRAP_UP_MS + 1);
   yield;
-  // The replays take far longer than the run, and cannot change a first finding.
-  const finding =
-    listFindings(session, null)[0] ?? listFindings(session, yield* analyzeRunStepwise(session))[0];
+  const [finding] = (yield* analyzeRunStepwise(session)).findings;
   return finding === undefined ? null : formatFinding(session, finding);
 }

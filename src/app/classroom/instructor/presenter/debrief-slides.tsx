@@ -9,6 +9,7 @@ import { formatElapsedTime } from '../dashboard/elapsed-time.ts';
 import { ClassTimeAxis } from '../debrief/class-time-axis.tsx';
 import { OutageBar } from '../debrief/outage-bar.tsx';
 import { haveSameCauses } from '../debrief/run-highlights.ts';
+import { nameCommonFinding } from '../findings/common-findings.ts';
 import { FindingMoment } from '../findings/finding-moment.tsx';
 import { explainFinding, nameFinding } from '../findings/finding-name.ts';
 import { BarChart } from './bar-chart.tsx';
@@ -41,15 +42,19 @@ export function FindingSlide({ content: { common } }: { readonly content: Findin
   return (
     <div className="presenter-columns">
       <FittedBox className="presenter-statement">
-        <p className="class-quiet">{t('review.common')}</p>
+        <p className="class-quiet">{t(`review.slideLabel.${common.kind}`)}</p>
         <h1>
-          <CodeText text={nameFinding(example.finding)} />
+          <CodeText text={nameCommonFinding(common)} />
         </h1>
         <p>
           <strong>{t('review.trainees', { trainees: occurrences.length, count: participants })}</strong>
         </p>
         <p>
-          <CodeText text={explainFinding(example.finding).advice} />
+          <CodeText
+            text={
+              common.kind === 'stuck' ? nameFinding(example.finding) : explainFinding(example.finding).advice
+            }
+          />
         </p>
       </FittedBox>
       <FindingMoment key={common.key} occurrence={example} />

@@ -8,8 +8,10 @@ import {
   nodeState,
 } from '#domain/selectors';
 import { t } from '#i18n';
-import type { Clues, NextStep, ObjectiveView, Symptom } from '#session';
+import type { LevelText } from '#levels';
+import { type Clues, type NextStep, type ObjectiveView, type Symptom, serves } from '#session';
 import type { Game } from '../../../game/game.ts';
+import { listOpenObjectives } from '../../../game/help/hint-requests.ts';
 import { describeSymptom } from '../../../game/help/symptom-text.ts';
 import { describePlace, type Tools } from '../../coach/find-place.ts';
 import { describeWait } from '../../coach/wait-text.ts';
@@ -82,4 +84,18 @@ export function describeIdleApproach(game: Game, step: NextStep | null): string 
   const { world } = game.session.frame();
   if (step?.kind === 'wait') return describeWait(game, step.until).why;
   return isWrappingUp(world) ? describePlace(world, { type: 'closeIncident' }) : t('hints:look.nothing');
+}
+
+/** Says that the next step is for something other than the objective that was asked about, and for what (H7). */
+export function describeDetour(
+  game: Game,
+  view: ObjectiveView | null,
+  step: NextStep | null,
+  text: LevelText | null,
+): string {
+  if (view === null || step?.kind !== 'act' || serves(step.purpose, view.id)) return '';
+  const other = listOpenObjectives(game).find(({ id }) => serves(step.purpose, id));
+  return other
+    ? t('hints:otherFirst', { objective: text?.objectives[other.id]?.title ?? other.id })
+    : t('hints:stepFirst');
 }

@@ -8,7 +8,13 @@ import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { GlossaryScope, GlossaryText } from '../../../shell/glossary/glossary-text.tsx';
 import { useNextStep } from '../../coach/use-next-step.ts';
-import { describeApproach, describeClue, describeIdleApproach, describeIdleClue } from './hint-text.ts';
+import {
+  describeApproach,
+  describeClue,
+  describeDetour,
+  describeIdleApproach,
+  describeIdleClue,
+} from './hint-text.ts';
 import { NextAction } from './next-action.tsx';
 import { RetreatOffer } from './retreat-offer.tsx';
 
@@ -55,12 +61,15 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
       return isAuthored ? (
         authored
       ) : (
-        <Sentence
-          text={
-            (known?.kind !== 'wait' && describeApproach(world, clues, tools)) ||
-            describeIdleApproach(game, known)
-          }
-        />
+        <>
+          <Sentence text={describeDetour(game, view, known, text)} />
+          <Sentence
+            text={
+              (known?.kind !== 'wait' && describeApproach(world, clues, tools)) ||
+              describeIdleApproach(game, known)
+            }
+          />
+        </>
       );
     const symptoms = describeClue(world, clues);
     return (

@@ -13,7 +13,7 @@ import {
   revealsRootCause,
 } from '#session';
 import type { Game } from '../../../game/game.ts';
-import { getHintRequests, listOpenObjectives } from '../../../game/help/hint-requests.ts';
+import { getHintRequests } from '../../../game/help/hint-requests.ts';
 import { getToolStore } from '../../../game/help/tools.ts';
 import { useStore } from '../../../platform/store/external-store.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
@@ -22,6 +22,7 @@ import { GlossaryText } from '../../../shell/glossary/glossary-text.tsx';
 import { describeAction, describeTask } from '../../coach/directions.ts';
 import { needsHiddenPanel } from '../../coach/find-place.ts';
 import { describeWait, findSkipOffer } from '../../coach/wait-text.ts';
+import { describeDetour } from './hint-text.ts';
 import { RetreatOffer } from './retreat-offer.tsx';
 import { useAnswerPrompt } from './use-answer-prompt.tsx';
 
@@ -101,12 +102,13 @@ function Action(props: NextActionProps & { readonly step: ActionStep; readonly a
         {t('nextAction')}
       </ActionButton>
     );
-  const { cause, objective } = step.purpose.kind === 'solution' ? step.purpose : {};
+  const { cause } = step.purpose.kind === 'solution' ? step.purpose : {};
   const summary = text && cause ? getCauseText(text, cause).summary : null;
-  const other = listOpenObjectives(game).find(({ id }) => id === objective && id !== view?.id);
+  const detour = describeDetour(game, view, step, text);
+  const { why = '' } = describeTask(session.frame().world, step.command);
   return (
     <>
-      {other && <span>{t('otherFirst', { objective: text?.objectives[other.id]?.title ?? other.id })}</span>}
+      {detour !== '' && <span>{`${detour} ${why}`}</span>}
       {summary !== null && !props.answers.includes(summary) && (
         <LevelSentence text={summary} lang={text?.lang} />
       )}

@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import type { Command } from '#domain';
+import { minutes } from '#kernel';
+import { createObjectiveTracker, createSession, followHelp, getClues, getNextStep, serves } from '#session';
+import { getBuiltInLevel } from './support.ts';
+
+/** Asks about an objective after these commands, and returns the first hint's symptoms and the third hint's step. */
+function ask(id: string, focus: string, commands: readonly Command[], waitMinutes: number) {
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  for (const command of commands) expect(session.submit(command, 'trainee:1')).toMatchObject({ ok: true });
+  session.advanceTo(minutes(waitMinutes));
+  const view =
+    createObjectiveTracker(session)
+      .objectives()
+      .find((one) => one.id === focus) ?? expect.fail(focus);
+  const { step } = getNextStep(session, { focus });
+  if (step.kind !== 'act') return expect.fail(step.kind);
+  const isServed = serves(step.purpose, focus);
+  return { session, step, isServed, clues: getClues(session, view, step) };
+}
+
+const MOVE: Command = { type: 'moveGroup', group: 'EVS1', to: '' };
+const findStep = (id: string, type: Command['type']) =>
+  getBuiltInLevel(id).reference.find(({ command }) => command.type === type)?.command ?? expect.fail(type);
+
+it('stays on the objective that the trainee has asked about (H7)', () => {
+  const backup = ask('46-roll-out-service-pack', 'backup', [MOVE], 3);
+  expect(backup).toMatchObject({ isServed: true, step: { command: { type: 'backUpStores' } } });
+  const schedule = ask('42-set-up-backups', 'schedule', [], 0);
+  expect(schedule).toMatchObject({ isServed: true, step: { command: { type: 'scheduleBackup' } } });
+  const alarm = ask('12-room-for-everyone', 'watched', [], 0);
+  expect(alarm).toMatchObject({ isServed: true, step: { command: { type: 'setMonitoring' } } });
+});
+
+it('says what must come first, and does not show the hints for the later work (H7)', () => {
+  const { isServed, step, clues } = ask('46-roll-out-service-pack', 'first-node', [MOVE], 3);
+  expect({ isServed, step }).toMatchObject({
+    isServed: false,
+    step: { command: { type: 'backUpStores' }, purpose: { objective: 'backup' } },
+  });
+  expect(clues).toMatchObject({ isAuthoredTrue: false, symptoms: [{ part: { code: 'updatedNodes' } }] });
+});
+
+it('names the store that a backup left out, and backs it up next', () => {
+  const partial = {
+    ...findStep('42-set-up-backups', 'backUpStores'),
+    stores: ['Mailbox Store (EVS1)'],
+  };
+  const { session, step, isServed, clues } = ask('42-set-up-backups', 'backup', [partial as Command], 120);
+  expect(JSON.stringify(clues?.symptoms)).toContain('"stores":"Public Folder Store (EVS1)"');
+  expect([isServed, step.command.type]).toEqual([true, 'backUpStores']);
+  expect(followHelp(session)).toMatchObject({ restarts: 0 });
+});
+
+it('names logs that were left with the database, and moves them next', () => {
+  const id = '12-room-for-everyone';
+  const group = {
+    ...findStep(id, 'createStorageGroup'),
+    logPath: 'T:\\Logs',
+    systemPath: 'T:\\Logs',
+  } as Command;
+  const { step, isServed } = ask(
+    id,
+    'room',
+    [group, findStep(id, 'createMailboxStore'), findStep(id, 'mountStore')],
+    2,
+  );
+  expect([isServed, JSON.stringify(step.command)]).toEqual([true, expect.stringContaining('U:')]);
+});

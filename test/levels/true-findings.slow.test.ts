@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { listBuiltInLevelIds } from '#courseware';
+import type { Command } from '#domain';
+import { WRAP_UP_MS } from '#domain/selectors';
+import { exhaust, ms, seconds } from '#kernel';
+import { analyzeRunStepwise, closeCopy, createSession, followHelp, runScript, type Session } from '#session';
+import { reportFindings } from '../../src/cli/finding-report.ts';
+import { checkClaim } from '../support/claim-checker.ts';
+import { getBuiltInLevel } from './support.ts';
+
+type Step = readonly [atSeconds: number, command: Command];
+
+function play(number: string, seed: number, steps: readonly Step[]): Session {
+  const id = listBuiltInLevelIds().find((one) => one.startsWith(number)) ?? expect.fail(number);
+  const session = createSession({ level: getBuiltInLevel(id), seed });
+  for (const [at, command] of steps) {
+    session.advanceTo(seconds(at));
+    expect(session.submit(command, 'trainee:1')).toMatchObject({ ok: true });
+  }
+  return session;
+}
+
+function analyze(session: Session) {
+  const { findings, fixes } = exhaust(analyzeRunStepwise(session));
+  const claims = [...findings, ...fixes].flatMap((one) => one.claims);
+  expect(claims.filter((claim) => !checkClaim(session, claim))).toEqual([]);
+  return { findings, fixes, texts: reportFindings(session, findings).map(({ text }) => text) };
+}
+
+function abandon(session: Session) {
+  runScript(session, [], session.level.setup.deadlineMs + WRAP_UP_MS + 1);
+  return analyze(session);
+}
+
+type Port = `${string}/${string}`;
+const connect = (cableKind: 'power' | 'lan' | 'fc', from: Port, to: Port): Command => ({
+  type: 'connectCable',
+  cableKind,
+  from,
+  to,
+});
+const unplug = (port: Port): Command => ({ type: 'disconnectCable', port });
+
+describe('a finding says only what a replay confirms (F6)', () => {
+  it('names the possible owners and the offline group, and not a cord that the level does not need', () => {
+    const { texts } = abandon(
+      play('41', 2, [
+        [335, connect('lan', 'DC1/nic1', 'LAN-SW1/1')],
+        [1526, { type: 'setResourceProperties', resource: 'Disk S:', possibleOwners: ['NODE1', 'NODE2'] }],
+      ]),
+    );
+    expect(texts).toEqual([
+      expect.stringMatching(
+        /^Not all nodes were possible owners .*“EVS1” group is not fully online.* Bring EVS1 online\./,
+      ),
+    ]);
+  });
+
+  it('charges an outage to the action that prolonged it', () => {
+    const { texts } = abandon(
+      play('61', 1, [
+        [10, { type: 'restartComputer', node: 'NODE1' }],
+        [62, { type: 'setLunMask', disk: 2, nodes: [] }],
+      ]),
+    );
+    expect(texts[0]).toMatch(/you hid LUN 2 .* 57381 user-minutes less\. Present LUN 2 to all servers\./);
+    expect(texts.find((text) => text.includes('restarted NODE1'))).toMatch(
+      /By itself.* it cost 199 user-minutes/,
+    );
+  });
+
+  it('blames a stopped cluster on the action that stopped it, and starts it', () => {
+    const steps = [
+      [0, 'drainNode'],
+      [60, 'installUpdate'],
+      [300, 'restartComputer'],
+      [480, 'resumeClusterNode'],
+    ] as const;
+    const { texts } = abandon(
+      play('70', 1, [
+        ...steps.map(([at, type]): Step => [at, { type, node: 'NODE2' }]),
+        [540, { type: 'stopCluster' }],
+      ]),
+    );
+    expect(texts[0]).toMatch(/^At 0:09:00, you stopped the cluster\..* Start the Cluster service on NODE1\./);
+    expect(texts.join()).not.toMatch(/update.*NODE2/);
+  });
+
+  it('begins with the cause that keeps users from working', () => {
+    expect(abandon(play('75', 1, [])).texts[0]).toMatch(/DNS server.* Users need this/);
+  });
+
+  it('lists only the actions that a fix needed, in their order', () => {
+    const detour: readonly Step[] = [
+      [60, { type: 'removePart', part: 'NODE2/hba1/cable' }],
+      [70, { type: 'installPart', part: 'NODE2/hba1/cable' }],
+    ];
+    const { session } = followHelp(play('63', 1, detour));
+    const [fix] = analyze(session).fixes;
+    expect(fix?.actions.map(({ command }) => JSON.stringify(command))).toEqual([
+      expect.stringMatching(/removePart.*NODE1/),
+      expect.stringMatching(/installPart.*NODE1/),
+    ]);
+  });
+
+  it('includes the cable in the fix of the first lab', () => {
+    const [fix] = analyze(followHelp(play('00', 1, [])).session).fixes;
+    expect(fix?.actions.map(({ command }) => command.type)).toContain('connectCable');
+  });
+});
+
+it('completes a run whose first steps were taken with the clock stopped', () => {
+  const session = play('63', 412312, [
+    [0, unplug('FC-SW1/1')],
+    [0, connect('fc', 'NODE1/hba1', 'FC-SW1/3')],
+  ]);
+  session.advanceTo(seconds(1));
+  const { session: end, ...counts } = followHelp(session);
+  expect([end.report().outcome, counts]).toMatchObject(['won', { undone: 0, restarts: 0 }]);
+});
+
+describe('a mistake with the clock stopped', () => {
+  const mistake: readonly Step[] = [
+    [0, connect('power', 'NODE1/psu1', 'PDU-A/out1')],
+    [0, connect('power', 'NODE1/psu2', 'PDU-A/out4')],
+  ];
+
+  it('is retried from its place in the log (F9)', () => {
+    const session = closeCopy(play('51', 1, mistake));
+    const { at, logLength } = analyze(session).findings[0]?.retryFrom ?? expect.fail();
+    expect(
+      session
+        .fork(ms(at), logLength)
+        .log()
+        .map(({ command }) => command),
+    ).toEqual([mistake[0]?.[1]]);
+  });
+
+  it('is still a lesson after it has been corrected, and costs no medal (F8)', () => {
+    const { session } = followHelp(play('51', 1, [...mistake, [0, unplug('NODE1/psu2')]]));
+    expect(session.report().medal).toBe('gold');
+    expect(analyze(session).texts).toEqual([
+      expect.stringMatching(/Both power supplies of NODE1 were on PDU-A\..* You corrected this/),
+    ]);
+  });
+});
+
+it('gives no credit for a hardware failure of the wrong device, and points to the lights', () => {
+  const { session: solved } = followHelp(play('63', 1, []));
+  const session = solved.fork(solved.frame().world.now, solved.log().length - 1);
+  session.submit(
+    { type: 'closeIncident', component: 'NODE2', cause: 'hardwareFailure' },
+    'trainee:1',
+  );
+  expect(session.report().diagnosis?.grade).toBe('incorrect');
+  expect(analyze(session).texts.at(-1)).toContain('lights');
+});
