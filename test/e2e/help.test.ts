@@ -29,6 +29,24 @@ function blockNode(session: Session): Session {
   return session;
 }
 
+it('keeps the hints on the objective that was asked about, and says what comes first', async () => {
+  const page = await open(start('46-roll-out-service-pack'));
+  const ask = (objective: RegExp) =>
+    page.getByRole('button', { name: new RegExp(`^Why is this not done\\?.*${objective.source}`) });
+  await ask(/backup/).press('Enter');
+  await hint(page, 1).waitFor();
+  await ask(/node/).press('Enter');
+  await chooseFrom(page, 'help', /Hint 2.*node/);
+  await hint(page, 2)
+    .getByText(/backup.*comes first/)
+    .waitFor();
+  await chooseFrom(page, 'help', /Hint 3.*node/);
+  await hint(page, 3).getByText('comes first. A cluster keeps only one copy').waitFor();
+  await hint(page, 3).getByText('Back up the stores').waitFor();
+  expect(await page.locator('.hint-list').count()).toBe(1);
+  expect(await findScreenProblems(page, 'hints for one objective')).toEqual([]);
+});
+
 it('explains a test that came too early, and leads through the repair to the end', async () => {
   const session = start('02-two-of-everything');
   const steps = session.level.reference

@@ -2,14 +2,14 @@ import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { findCableAtPort } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
-import { createSession, runScript, type Session } from '#session';
+import { createSession, followHelp, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
 import { chooseFrom } from '../support/play/controls.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
-import { importRun, importText } from '../support/screens/game-page.ts';
+import { exportRun, importRun, importText } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -38,7 +38,7 @@ it.each([
   ['perfect play', () => play('00-first-five-minutes'), 'What you found and fixed'],
   ['a solved case', () => play('06-somebody-elses-cluster'), 'Node paused (NODE2)'],
   ['a lost lab', () => play('02-two-of-everything', 'forgets-the-array'), 'power supply 2 of ARRAY1'],
-  ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'had no anti-affinity class'],
+  ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'has no anti-affinity class'],
   ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
 ] as const)('the debrief of %s fits one screen in both languages', async (name, playRun, statement) => {
   const page = await sharedGamePage('#/course');
@@ -58,6 +58,25 @@ it.each([
   await page.getByRole('region', { name: /^(What happened|Lessons from this lab)$/ }).waitFor();
   expect(await page.locator('.timeline-outage').getAttribute('d')).not.toBe('');
   expect(pageProblems(page)).toEqual([]);
+});
+
+it('names a corrected mistake in a gold run, and retries one that was made with the clock stopped', async () => {
+  const session = createSession({ level: getBuiltInLevel('51-cable-the-cluster'), seed: 1 });
+  const cord = (from: `NODE1/${string}`, to: `PDU-A/${string}`) =>
+    session.submit({ type: 'connectCable', cableKind: 'power', from, to });
+  cord('NODE1/psu1', 'PDU-A/out1');
+  cord('NODE1/psu2', 'PDU-A/out4');
+  const page = await sharedGamePage('#/course');
+  await importText(page, JSON.stringify(followHelp(session.fork(ms(0))).session.save()));
+  const card = page.getByRole('region', { name: 'What you corrected' });
+  await card.getByText(/Both power supplies of NODE1 were on PDU-A.*You corrected this/).waitFor();
+  await card.locator('.place-figure canvas').waitFor();
+  expect(await findScreenProblems(page, 'verdict with a corrected mistake')).toEqual([]);
+  runScript(session, [], session.level.setup.deadlineMs + 1);
+  await importText(await sharedGamePage('#/course'), JSON.stringify(session.save()));
+  await button(page, 'Retry from just before').press('Enter');
+  await page.locator('.play .top').waitFor();
+  expect((await exportRun(page)).log()).toMatchObject([{ command: { from: 'NODE1/psu1' } }]);
 });
 
 it('explains how to meet the objective that failed a level', async () => {
@@ -108,9 +127,7 @@ it('counts the weaknesses in the wrap-up, and names each with its command in the
   await page.getByRole('link', { name: 'View debrief' }).press('Enter');
   await page.getByText('Weakness left behind: Failover was disabled for the “EVS1” group').waitFor();
   const finding = page.getByRole('region', { name: 'To earn gold' });
-  await finding
-    .getByText(/you chose “Change group properties: EVS1”.*Set a failover threshold above 0/)
-    .waitFor();
+  await finding.getByText(/you changed the properties of EVS1.*Set a failover threshold above 0/).waitFor();
   await finding.locator('[aria-selected="true"]', { hasText: 'EVS1' }).waitFor();
   expect(await findScreenProblems(page, 'verdict with a weakness')).toEqual([]);
   await button(page, 'Retry from just before').press('Enter');

@@ -322,7 +322,7 @@ it('the texts of a lost site hold before the outage, and if the trainee prevents
 it('an update without a drain is described with its restart', () => {
   const { mistakes } = finish(startVariant(PATCH), patchBoth(''));
   expect(describeCommand(mistakes[0]?.command ?? expect.fail(), createTranslator('en'))).toBe(
-    'Install the cumulative update: NODE1, with an automatic restart',
+    'Install the update on NODE1 with a restart',
   );
 });
 

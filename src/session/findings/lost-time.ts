@@ -16,7 +16,7 @@ import {
 import { explainsExcessDowntime } from '../counterfactual/find-mistakes.ts';
 import { findLateRepair } from '../counterfactual/outage-reasons.ts';
 import type { Moment } from '../counterfactual/replay-without.ts';
-import { isSameAction, type Task } from '../guides/guides.ts';
+import { isEquivalent, type Task } from '../guides/guides.ts';
 import { findDueTime, type RunStep, resolveStep } from '../help/open-steps.ts';
 import { listDeclaredClues } from '../locate-clues.ts';
 import { toWeaknessProblem } from '../repairs/problems.ts';
@@ -109,7 +109,7 @@ function detectExposures(
 function adviseSooner(run: RunHistory, step: RunStep, moment: Moment, toSubject: (task: Task) => Subject) {
   const way = WayOut.find(run, moment);
   const index =
-    way?.steps.findIndex(({ command }) => isSameAction(resolveStep(run.end.world, step), command)) ?? -1;
+    way?.steps.findIndex(({ command }) => isEquivalent(resolveStep(run.end.world, step), command)) ?? -1;
   if (!way || index < 0) return [];
   const fact = { kind: 'downtime', userMs: lostUserMs(way.worlds.at(-1) as World) + USER_MINUTE } as const;
   if (fact.userMs > lostUserMs(run.end.world)) return [];
@@ -126,11 +126,7 @@ function adviseSooner(run: RunHistory, step: RunStep, moment: Moment, toSubject:
 function detectRepairOrder(run: RunHistory): readonly Candidate[] {
   const [step] = run.steps;
   const action = run.states.find(({ action }) => action?.command.type === 'callTechnician')?.action;
-  if (
-    step?.command.type !== 'callTechnician' ||
-    action === undefined ||
-    isSameAction(step.command, action.command)
-  )
+  if (step?.command.type !== 'callTechnician' || action === undefined || step.givenSeq === action.seq)
     return [];
   const hadToWait = step.given !== undefined && (findDueTime(run.end.world, step) ?? Infinity) <= action.at;
   const found = hadToWait
@@ -170,16 +166,14 @@ function detectDeparture(run: RunHistory): readonly Candidate[] {
     run.steps[run.steps.findIndex(({ givenSeq }) => givenSeq && givenSeq === last.action?.seq) + 1];
   const costs: readonly Claim[] =
     action && !run.isSolutionStep(action) ? [{ kind: 'cost', seqs: [action.seq], apartFrom: [] }] : [];
-  const skipped = step
-    ? adviseSooner(run, step, run.momentAfter(last.action), (task) => ({
-        kind: 'step',
-        task,
-        state: 'never',
-      }))
-    : [];
+  const moments = [run.momentAfter(last.action), ...(action ? [run.momentAt(action.at - 1)] : [])];
+  const skipped = moments.flatMap((moment) =>
+    step ? adviseSooner(run, step, moment, (task) => ({ kind: 'step', task, state: 'never' })) : [],
+  );
+  const yieldsTo = ({ subject }: Candidate) => subject.kind === 'outage' || subject.kind === 'step';
   return [
     { subject: { kind: 'outage', how: 'prolonged' }, rank: 'downtime', needs: [costs] },
-    ...skipped.map((one) => ({ ...one, yieldsTo: ({ subject }: Candidate) => subject.kind === 'outage' })),
+    ...skipped.map((one) => ({ ...one, yieldsTo })),
   ];
 }
 

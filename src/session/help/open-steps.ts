@@ -9,7 +9,7 @@ import {
 } from '#domain/selectors';
 import { listOwnCommands } from '../counterfactual/suspect-actions.ts';
 import type { StepContext } from '../guides/guide.ts';
-import { getGuide, hasSameValues, haveSameObject, isSameAction } from '../guides/guides.ts';
+import { getGuide, hasSameValues, haveSameObject, isEquivalent, isSameAction } from '../guides/guides.ts';
 import type { Problem } from '../repairs/problems.ts';
 import { findStoreTarget } from '../repairs/restore-service.ts';
 import { resolvePlaceholders } from '../script-placeholders.ts';
@@ -52,7 +52,7 @@ function listCommands(
   });
 }
 
-/** Pairs each step with the first of the trainee's commands that can be meant as that step. */
+/** Pairs each step with the first of the trainee's commands that has its values, or else can be meant as it. */
 export function matchSteps(session: Session): readonly RunStep[] {
   const { world } = session.frame();
   const unused = listCommands(session);
@@ -63,8 +63,9 @@ export function matchSteps(session: Session): readonly RunStep[] {
     const due = findDueTime(world, isCase ? { ...step, untilObjective: null } : step) ?? Infinity;
     since = isCase ? due : Math.max(since, due);
     const command = resolveStep(world, step);
-    const index = unused.findIndex((deed) => deed.at >= since && isSameAction(command, deed.command));
-    const [deed] = index < 0 ? [] : unused.splice(index, 1);
+    const meant = unused.filter((one) => one.at >= since && isSameAction(command, one.command));
+    const deed = meant.find((one) => isEquivalent(command, one.command)) ?? meant[0];
+    if (deed !== undefined) unused.splice(unused.indexOf(deed), 1);
     return deed === undefined ? step : { ...step, given: deed.command, givenSeq: deed.seq };
   });
 }
@@ -125,11 +126,14 @@ function findStageStart(world: World, steps: readonly RunStep[]): number {
   return isCase || latest === undefined ? 0 : steps.findIndex((one) => one.untilObjective === latest);
 }
 
+/** Whether the cause that a step helps to fix is gone. */
+export const isSettled = (world: World, { cause }: RunStep): boolean =>
+  cause !== undefined &&
+  cause.fixed.length > 0 &&
+  listUnfixedCauses(world).every(({ id }) => id !== cause.id);
+
 /** Lists the steps that the trainee has neither done nor made unnecessary. */
 function listOpenSteps(world: World, due: readonly RunStep[], all: readonly RunStep[]): readonly RunStep[] {
-  const unfixed = listUnfixedCauses(world).map(({ id }) => id);
-  const isSettled = ({ cause }: RunStep) =>
-    cause !== undefined && cause.fixed.length > 0 && !unfixed.includes(cause.id);
   const hasOwnFix = (step: RunStep) => !all.some(({ cause, given }) => cause?.id === step.cause?.id && given);
   const isDone = (step: RunStep): boolean =>
     step.expects === undefined ? step.given !== undefined : isStepDone(world, step, all);
@@ -145,7 +149,7 @@ function listOpenSteps(world: World, due: readonly RunStep[], all: readonly RunS
   };
   return due.filter((step, index) => {
     if (getGuide(step.command).perform?.(world, step.command, getContext(world, step, all))) return true;
-    if (isSettled(step) && (step.given !== undefined || hasOwnFix(step))) return false;
+    if (isSettled(world, step) && (step.given !== undefined || hasOwnFix(step))) return false;
     return step.expects === undefined ? step.given === undefined : !isReplaced(step, due.slice(index + 1));
   });
 }
@@ -181,11 +185,14 @@ export function listRoutes(world: World, steps: readonly RunStep[]): readonly (r
     if (step.given === undefined || !hasOtherValues(step)) return isOpen(step) ? [step] : [];
     return [{ ...step, isStrict: true }];
   });
+  const unsettled = stage.filter(
+    (step) => !due.includes(step) || open.includes(step) || !isSettled(world, step),
+  );
   const routes = [
     dropWhile(stage.filter(isOpen), isDone),
     dropWhile(corrected, isDone),
-    dropWhile(stage, (step) => (step.expects === undefined ? !hasOtherValues(step) : isDone(step))),
-    dropWhile(stage, isDone),
+    dropWhile(unsettled, (step) => (step.expects === undefined ? !hasOtherValues(step) : isDone(step))),
+    dropWhile(unsettled, isDone),
   ];
   const toKey = (route: readonly RunStep[]) => route.map((step) => steps.indexOf(step)).join();
   return [...new Map(routes.map((route) => [toKey(route), route])).values()];

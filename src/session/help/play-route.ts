@@ -23,6 +23,7 @@ import {
   findDueTime,
   getContext,
   holdsUp,
+  isSettled,
   isStepDone,
   listConflicts,
   type RunStep,
@@ -154,7 +155,7 @@ function takeStep(trial: Trial, step: RunStep, solution: readonly RunStep[]): vo
       copy.waitForRest('all', (world) => !isDone(world));
       return !isDone(copy.world);
     });
-  if (isDone(trial.world)) return;
+  if (isDone(trial.world) || (step.given !== undefined && isSettled(trial.world, step))) return;
   const { world } = trial;
   const procedure = guide.perform?.(world, toCommand(world), getContext(world, step, solution));
   if (procedure) return void trial.run(procedure, toPurpose(step));

@@ -97,7 +97,9 @@ function play(level: CompiledLevel, seed: number) {
 
 /** Plays a session's reference solution once, and returns the steps that act on the system, and the worlds between them. */
 export const traceSolution = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
-  const { moments, worlds } = canStartLevel(level, seed) ? play(level, seed) : { moments: [], worlds: [] };
+  // A sandbox has no solution, and no end to play to.
+  const isPlayable = level.reference.length > 0 && canStartLevel(level, seed);
+  const { moments, worlds } = isPlayable ? play(level, seed) : { moments: [], worlds: [] };
   const commands = moments.map(({ command }) => command);
   const objectives = listObjectives(worlds);
   const steps = level.reference.map((step, index): SolutionStep => {

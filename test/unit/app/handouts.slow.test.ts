@@ -138,7 +138,7 @@ describe('the explanation of a mistake', () => {
   });
 
   it.each([
-    ['01-first-cluster', 'one-feed', /NODE1 does not have two working power feeds/],
+    ['01-first-cluster', 'one-feed', /NODE1 has no second power feed/],
     ['05-a-log-that-lies', 'reads-for-long', /Find the cause sooner/],
     [
       '06-somebody-elses-cluster',

@@ -112,7 +112,13 @@ describe('play', () => {
     const args = ['play', '02-two-of-everything', '--commands', commands];
     const { findings } = JSON.parse((await sim(...args, '--json')).out);
     const text = expect.stringContaining('You cut the power to NODE1');
-    expect(findings).toContainEqual({ id: 'unsafe.powerCut', at: 60_000, text });
+    expect(findings).toContainEqual({
+      id: 'unsafe.powerCut',
+      status: 'mistake',
+      isCorrected: false,
+      at: 60_000,
+      text,
+    });
     expect((await sim(...args)).out).toContain(`Findings\n  ${findings[0].id}: ${findings[0].text}\n`);
   });
 

@@ -68,7 +68,7 @@ describe('mistakes', () => {
     // The later failure still causes downtime, although it now affects the other node.
     expect(first?.without).toBeGreaterThan(300);
     expect(first?.without).toBeLessThan((causes[0]?.userMs ?? 0) / 60_000 / 5);
-    expect(formatMistakeLines(findMistakes(session))[1]).toContain('Restart a computer: NODE1');
+    expect(formatMistakeLines(findMistakes(session))[1]).toContain('Restart NODE1');
   });
 
   it('are sorted by cost, and do not include the commands that restored service', () => {
