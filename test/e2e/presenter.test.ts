@@ -45,7 +45,8 @@ async function reviewQuizAndReturn(page: Page, course: CourseClient, benedikt: C
 /** Opens a finding's example and its slide from the Teach page. */
 async function openExampleAndSlide(teach: Page): Promise<void> {
   const review = teach.getByRole('region', { name: 'What to teach again' });
-  await review.getByText('1 of 2 trainees: Cleo').waitFor();
+  await review.getByText('1 of 2 trainees').waitFor();
+  await review.getByText(/^NODE2 .*\(Cleo\)$/).waitFor();
   expect(await findScreenProblems(teach, 'what to teach again')).toEqual([]);
   await tabAndPress(review.getByRole('button', { name: 'Show example' }));
   await teach.locator('dialog .place-figure').waitFor({ state: 'attached' });
@@ -113,14 +114,14 @@ it('the presenter leads from the join code through a vote and a lab to the debri
   await (await CourseTrainee.join(server.url, pin, 'Cleo')).play(course.activities[0], 1, false);
   await course.setState(0, 'closed');
   await page.getByText('The class debrief starts on the next slide').waitFor();
-  await pressUntil('PageDown', 'Common mistake');
+  await pressUntil('PageDown', 'Where trainees got stuck');
   await page.getByText('1 of 2 trainees').waitFor();
   await page.locator('.place-figure').waitFor({ state: 'attached' });
   expect(await page.locator('.presenter').innerHTML()).not.toContain('Cleo');
   expect(await findScreenProblems(page, 'presented finding')).toEqual([]);
   await pressUntil('PageDown', 'Run A · Completed');
   expect(await page.locator('.presenter').innerHTML()).not.toMatch(/Anna|Benedikt|Cleo|Gold/);
-  await pressUntil('PageUp', 'Common mistake');
+  await pressUntil('PageUp', 'Where trainees got stuck');
 
   await openExampleAndSlide(teach);
   await reviewQuizAndReturn(page, course, benedikt);

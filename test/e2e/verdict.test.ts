@@ -76,7 +76,7 @@ it('names a corrected mistake in a gold run, and retries one that was made with 
   await importText(await sharedGamePage('#/course'), JSON.stringify(session.save()));
   await button(page, 'Retry from just before').press('Enter');
   await page.locator('.play .top').waitFor();
-  expect((await exportRun(page)).log()).toMatchObject([{ command: { from: 'NODE1/psu1' } }]);
+  expect((await exportRun(page)).log).toMatchObject([{ command: { from: 'NODE1/psu1' } }]);
 });
 
 it('explains how to meet the objective that failed a level', async () => {

@@ -148,10 +148,7 @@ describe('a mistake with the clock stopped', () => {
 it('gives no credit for a hardware failure of the wrong device, and points to the lights', () => {
   const { session: solved } = followHelp(play('63', 1, []));
   const session = solved.fork(solved.frame().world.now, solved.log().length - 1);
-  session.submit(
-    { type: 'closeIncident', component: 'NODE2', cause: 'hardwareFailure' },
-    'trainee:1',
-  );
+  session.submit({ type: 'closeIncident', component: 'NODE2', cause: 'hardwareFailure' }, 'trainee:1');
   expect(session.report().diagnosis?.grade).toBe('incorrect');
   expect(analyze(session).texts.at(-1)).toContain('lights');
 });
