@@ -68,8 +68,10 @@ export function describeFact(fact: Fact, isPast: boolean, context: FindingContex
 }
 
 /** Returns the general rule for a fact, for a finding that has no tested steps. */
-function adviseOnFact({ fact, action, isPast, cost }: FindingOf<'fact'>, translate: Translate): string {
+function adviseOnFact(finding: FindingOf<'fact'>, translate: Translate): string {
+  const { fact, action, isPast, cost, correctedAt } = finding;
   if (isPast && cost === undefined) return '';
+  if (correctedAt !== undefined && cost?.weaknesses.length) return translate('debrief:finding.fixEarly', {});
   if (fact.kind === 'weakness') return fact.deviation ? '' : describeWeaknessFix(fact, translate);
   if (fact.kind === 'wiring' && fact.source)
     return translate('debrief:finding.moveCord', { source: fact.source });

@@ -111,7 +111,8 @@ it('the presenter leads from the join code through a vote and a lab to the debri
   await benedikt.play(course.activities[0], 1, true);
   await page.locator('li', { hasText: /^Finished1$/ }).waitFor();
   await pressUntil('PageDown', 'To show the class debrief, close the lab');
-  await (await CourseTrainee.join(server.url, pin, 'Cleo')).play(course.activities[0], 1, false);
+  const cleo = await CourseTrainee.join(server.url, pin, 'Cleo');
+  await cleo.play(course.activities[0], 1, false, [{ type: 'pressPowerButton', device: 'NODE2' }]);
   await course.setState(0, 'closed');
   await page.getByText('The class debrief starts on the next slide').waitFor();
   await pressUntil('PageDown', 'Where trainees got stuck');

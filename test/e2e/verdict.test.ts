@@ -38,12 +38,12 @@ it.each([
   ['perfect play', () => play('00-first-five-minutes'), 'What you found and fixed'],
   ['a solved case', () => play('06-somebody-elses-cluster'), 'Node paused (NODE2)'],
   ['a lost lab', () => play('02-two-of-everything', 'forgets-the-array'), 'power supply 2 of ARRAY1'],
-  ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'has no anti-affinity class'],
+  ['an omission', () => play('07-three-and-one', 'lets-them-meet'), 'had no anti-affinity class'],
   ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
 ] as const)('the debrief of %s fits one screen in both languages', async (name, playRun, statement) => {
   const page = await sharedGamePage('#/course');
   await importText(page, JSON.stringify(playRun().save()));
-  await page.locator('.debrief-lead > :first-child').getByText(statement).waitFor();
+  await page.locator('.debrief-lead > :first-child').getByText(statement).first().waitFor();
   await page.locator('.place-figure :is(canvas, .cluster-state-view)').waitFor();
   expect(await findScreenProblems(page, `verdict on ${name}`)).toEqual([]);
   await page.setViewportSize(SCREEN);
@@ -230,10 +230,7 @@ it('lists a repeated mistake on the practice page, with the slide that teaches i
   ] as const) {
     await page.goto(page.url().replace(/#.*/, '#/course'));
     await importRun(page, play(levelId, run));
-    await page
-      .getByRole('region', { name: 'Findings' })
-      .getByRole('progressbar')
-      .waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Retry from just before' }).waitFor();
   }
   await page.getByRole('link', { name: 'Practice', exact: true }).click();
   const list = page.getByRole('region', { name: 'Your recurring mistakes' });

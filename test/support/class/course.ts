@@ -9,7 +9,7 @@ import type {
   PlannedActivity,
   ProposedChange,
 } from '#classroom';
-import type { ScoreReport } from '#domain';
+import type { Command, ScoreReport } from '#domain';
 import { DAY_MS } from '#kernel';
 import { pollUntil } from './crash-test.ts';
 import { DeskClient } from './desk-client.ts';
@@ -92,10 +92,16 @@ export class CourseTrainee {
   }
 
   /** Solves a lab or idles until its deadline, and waits for the result. Returns the trainee's own report. */
-  async play(labId: string | undefined, attempt: number, isSolved: boolean): Promise<ScoreReport> {
+  async play(
+    labId: string | undefined,
+    attempt: number,
+    isSolved: boolean,
+    firstCommands: readonly Command[] = [],
+  ): Promise<ScoreReport> {
     const { token } = await this.enter(labId);
     const client = await DeskClient.open(this.url, token, { orders: [], have: 0, restarts: attempt - 1 });
     const { session } = client.desk;
+    for (const command of firstCommands) session.submit(command);
     if (isSolved) client.play(solutionOf(session.level, session.seed));
     client.play({ entries: [], endMs: session.frame().world.now + DAY_MS });
     const hasResult = async () =>

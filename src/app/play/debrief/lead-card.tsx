@@ -76,6 +76,9 @@ export function FirstFindingCard(props: {
   );
 }
 
+/** A longer list of fixes is folded, so that the debrief fits one screen. */
+const MAX_OPEN_FIXES = 2;
+
 function nameFix({ fact }: Fix, run: JudgedRun): string {
   if (fact.kind === 'cause') return run.nameCause(fact.cause);
   return fact.kind === 'fault'
@@ -91,25 +94,35 @@ export function FixesCard(props: {
 }) {
   const { t } = useTranslation('debrief');
   const { run, fixes, corrected } = props;
-  const lines = [
-    ...fixes.map((fix) => ({
-      text: nameFix(fix, run),
-      steps: fix.actions.map(({ command }) => describeCommand(command, translate)).join(' → '),
-    })),
-    ...corrected.map((finding) => ({ text: formatFinding(finding, run), steps: '' })),
-  ];
+  const lines = fixes.map((fix) => ({
+    name: nameFix(fix, run),
+    steps: fix.actions.map(({ command }) => describeCommand(command, translate)).join(' → '),
+  }));
   // An intermittent fault has the same fix each time.
-  const distinct = new Map(lines.map((line) => [line.text + line.steps, line]));
+  const distinct = new Map(lines.map((line) => [line.name + line.steps, line]));
+  const items = [...distinct].map(([key, { name, steps }]) => (
+    <p key={key}>
+      <CodeText text={name} />
+      {steps !== '' && <span className="debrief-when">{t('lead.fixedWith', { steps })}</span>}
+    </p>
+  ));
   return (
     <LeadCard title={t(fixes.length > 0 ? 'lead.fixed' : 'lead.corrected')} tone="good">
-      <ul className="lead-card-list">
-        {[...distinct].map(([key, { text, steps }]) => (
-          <li key={key}>
-            <CodeText text={text} />
-            {steps !== '' && <p className="debrief-when">{t('lead.fixedWith', { steps })}</p>}
-          </li>
-        ))}
-      </ul>
+      {items.length > MAX_OPEN_FIXES ? (
+        <details>
+          <summary>
+            <CodeText text={[...new Set(lines.map(({ name }) => name))].join(' · ')} />
+          </summary>
+          {items}
+        </details>
+      ) : (
+        items
+      )}
+      {corrected.map((finding) => (
+        <p key={`${finding.id} ${formatFinding(finding, run)}`}>
+          <CodeText text={formatFinding(finding, run)} />
+        </p>
+      ))}
       <SceneFigure session={run.session} scene={(fixes[0] ?? corrected[0])?.scene} />
     </LeadCard>
   );
