@@ -6,12 +6,15 @@ import {
   createSession,
   findClosestMistake,
   findMistakes,
+  followHelp,
   getParSoFar,
+  listHandoverWeaknesses,
   runScript,
   type Session,
   slowToHumanPace,
 } from '#session';
 import { gradeDiagnosis } from '../../src/domain/run/incident/diagnosis.ts';
+import { RandomPlayer } from '../properties/random-player.ts';
 import { startVariant } from '../support/level-variants.ts';
 import { closeWithCorrectReport, playShift, shiftIds } from '../support/real-time-shift.ts';
 import { isFullSweep } from '../support/sample.ts';
@@ -42,6 +45,13 @@ describe('level 49', () => {
     ]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
     expect(findClosestMistake(session)).toBeNull();
+  });
+
+  it('scores a shift with a weakness that remains in the wrap-up and has no quick fix', () => {
+    const { session } = followHelp(new RandomPlayer(getBuiltInLevel(LEVEL), 2, 5).stray(5));
+    expect(session.frame().world.now).toBeGreaterThan(session.level.setup.deadlineMs);
+    expect(listHandoverWeaknesses(session).map(({ weakness }) => weakness)).toContain('exchangeVersion');
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'silver' });
   });
 
   it('withholds gold if the virus scanner is only stopped (K-2)', () => {

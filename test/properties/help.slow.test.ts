@@ -17,8 +17,8 @@ import { listGeneratedStates } from './mistaken-states.ts';
 
 const SEED = 1;
 const SAMPLE_INTERVAL = 13;
-/** The least share of states that Help completes without a restart, and without any undo. */
-const TARGETS = { lab: { noRestart: 0.97, noUndo: 0.8 }, case: { noRestart: 0.95, noUndo: 0.8 } };
+/** The least share of states that Help completes without any undo. */
+const MIN_NO_UNDO = 0.8;
 
 beforeAll(loadEnglish);
 
@@ -50,26 +50,21 @@ describe.each(['lab', 'case'] as const)('Help in a %s (H3)', (activity) => {
         id: level.id,
       })),
     );
-  const results: (Omit<HelpedRun, 'session'> & { readonly state: string })[] = [];
+  const results: Pick<HelpedRun, 'retreats'>[] = [];
 
-  it.each(sample(all, SAMPLE_INTERVAL))(
-    'completes $id from the state $kind $name',
-    ({ id, kind, name, create }) => {
-      const start = create();
-      expectNoRepeatedStop(start);
-      // The random player also issues commands for which the level has no console.
-      const { session, ...counts } = follow(start, kind !== 'random');
-      results.push({ ...counts, state: `${id} ${kind} ${name}` });
-      expect(session.frame().world.goal.outcome).toBe('won');
-    },
-  );
+  it.each(sample(all, SAMPLE_INTERVAL))('completes $id from the state $kind $name', ({ kind, create }) => {
+    const start = create();
+    expectNoRepeatedStop(start);
+    // The random player also issues commands for which the level has no console.
+    const { session, restarts, retreats } = follow(start, kind !== 'random');
+    results.push({ retreats });
+    expect(restarts).toBe(0);
+    expect(session.frame().world.goal.outcome).toBe('won');
+  });
 
-  it('rarely needs an undo, and hardly ever a restart', () => {
-    const restarted = results.filter(({ restarts }) => restarts > 0).map(({ state }) => state);
-    const noRestart = 1 - restarted.length / results.length;
+  it('rarely needs an undo', () => {
     const noUndo = results.filter(({ retreats }) => retreats.length === 0).length / results.length;
-    if (isFullSweep()) console.info({ activity, states: results.length, noRestart, noUndo, restarted });
-    expect(noRestart, restarted.join()).toBeGreaterThanOrEqual(TARGETS[activity].noRestart);
-    expect(noUndo).toBeGreaterThanOrEqual(TARGETS[activity].noUndo);
+    if (isFullSweep()) console.info({ activity, states: results.length, noUndo });
+    expect(noUndo).toBeGreaterThanOrEqual(MIN_NO_UNDO);
   });
 });

@@ -83,9 +83,10 @@ class WeaknessFixer {
     return command.type === 'disconnectCable' && this.fixedPorts.has(command.port);
   }
 
-  /** Returns the next time at which to attempt a fix. */
+  /** Returns the next time at which to attempt a fix. The clock of a run that has ended stands still. */
   private nextAttemptAt(): number {
-    const { now } = this.target.world();
+    const { now, goal } = this.target.world();
+    if (goal.outcome !== 'running') return Number.POSITIVE_INFINITY;
     const soon = this.target.nextEventAt() ?? Number.POSITIVE_INFINITY;
     return Math.min(
       ...this.pending.map(({ since }) => {
@@ -186,12 +187,13 @@ function replayUntil(
 ): World {
   const end = session.frame().world;
   const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
-  // Remove the objectives so that the replay cannot end before the original run did.
+  // Without objectives and a deadline, the replay also covers the original run's wrap-up.
+  const queue = start.queue.filter(({ event }) => event.type !== 'DEADLINE');
   const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
   const faults = listFaultOccurrences(end).map((one) =>
     pinsTargets ? one : { fault: one.fault, at: one.at },
   );
-  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal }, faults), budget.visit);
+  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal, queue }, faults), budget.visit);
   const log = session.log().map((envelope) => (pinsTargets ? pinInjectedFault(end, envelope) : envelope));
   replayLogWithFixes(target, log, toFix, until, budget);
   return target.world();

@@ -37,7 +37,7 @@ describe.each([
       service: 'POP3Svc',
       startType: 'manual',
     } as const;
-    expect(describeCommand(command, translate)).toContain(`${manual}`);
+    expect(describeCommand(command, translate)).toContain(manual);
   });
 
   it.each([
