@@ -1,4 +1,4 @@
-import { describeFinding, type FindingContext, joinFindingText } from '#content';
+import { describeComponent, describeFinding, type FindingContext, joinFindingText } from '#content';
 import { listCauseComponents } from '#domain/selectors';
 import { DAY_MS, toPlainText } from '#kernel';
 import { type Finding, fillRunPlaceholders, getLevelActivity, type Session } from '#session';
@@ -27,7 +27,7 @@ function createContext(session: Session): FindingContext {
       if (cause === undefined) return id;
       const [component] = listCauseComponents(cause);
       const kind = translatePlain(`incident:cause.${cause.kind}`, {});
-      return component === undefined ? kind : `${kind} (${component})`;
+      return component === undefined ? kind : `${kind} (${describeComponent(component, translatePlain)})`;
     },
   };
 }

@@ -180,5 +180,8 @@ export function describeStep(task: Task, translate: Translate): string {
     /Properties$|Settings$|^(pressPowerButton|setMonitoring|setServerRole|licenseGoExchange)$/.test(
       command.type,
     ) && !select?.(command);
-  return (isVague && describeTaskPart(task, 'goal', translate)) || describeCommand(command, translate);
+  const phrase =
+    (isVague && describeTaskPart(task, 'goal', translate)) || describeCommand(command, translate);
+  const { settings } = task.values;
+  return isVague && settings ? `${phrase} (${settings})` : phrase;
 }

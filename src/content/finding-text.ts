@@ -163,7 +163,9 @@ export function describeFinding(finding: Finding, context: FindingContext): Find
   const { translate, formatTime } = context;
   const { at, action, consequences = [], advice: tasks = [], correctedAt } = finding;
   const [fact, rule] = explain(finding, context);
-  const steps = tasks.map((task) => `${describeStep(task, translate)}.`);
+  const steps = tasks
+    .map((task) => `${describeStep(task, translate)}.`)
+    .filter((step, index, all) => step !== all[index - 1]);
   const isTested = steps.length > 0 && finding.kind !== 'unsafeAct' && finding.kind !== 'deadEnd';
   return {
     action:

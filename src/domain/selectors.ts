@@ -609,6 +609,7 @@ export {
   type ServiceRow,
   serviceRows,
 } from './records/service-rows.ts';
+export { restartActionCodes } from './records/state-codes.ts';
 export { readStoreMemoryCounters, type StoreMemoryCounters } from './records/store-memory.ts';
 export { type ComputerLoad, computerLoad, listNicLoads, type NicLoad } from './records/system-load.ts';
 export { missingRightsStatus, type WindowsEventSourceAndId } from './records/windows-event-catalog.ts';

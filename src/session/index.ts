@@ -117,6 +117,7 @@ export {
   findPowerShellStep,
   getUsualPlace,
   listPromptLines,
+  needsDirectory,
   type Task,
   type TaskKey,
   toTask,
@@ -127,6 +128,8 @@ export {
   findConnection,
   findOwnNode,
   listActiveMembers,
+  listCableEnds,
+  listDirectoryClients,
 } from './guides/targets.ts';
 export { canPlanHelp, hidesCauses } from './help/availability.ts';
 export {

@@ -2,8 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { listBuiltInLevelIds } from '#courseware';
 import type { Command } from '#domain';
 import { WRAP_UP_MS } from '#domain/selectors';
-import { exhaust, ms, seconds } from '#kernel';
-import { analyzeRunStepwise, closeCopy, createSession, followHelp, runScript, type Session } from '#session';
+import { exhaust, minutes, ms, seconds } from '#kernel';
+import {
+  analyzeRunStepwise,
+  closeCopy,
+  createSession,
+  followHelp,
+  listDirectoryClients,
+  needsDirectory,
+  runScript,
+  type Session,
+} from '#session';
 import { reportFindings } from '../../src/cli/finding-report.ts';
 import { checkClaim } from '../support/claim-checker.ts';
 import { getBuiltInLevel } from './support.ts';
@@ -151,4 +160,73 @@ it('gives no credit for a hardware failure of the wrong device, and points to th
   session.submit({ type: 'closeIncident', component: 'NODE2', cause: 'hardwareFailure' }, 'trainee:1');
   expect(session.report().diagnosis?.grade).toBe('incorrect');
   expect(analyze(session).texts.at(-1)).toContain('lights');
+});
+
+describe('advice can be followed (F2)', () => {
+  /** Plays a level's solution with other values in one type of command. */
+  function playWith(levelId: string, type: Command['type'], values: object): Session {
+    const session = createSession({ level: getBuiltInLevel(levelId), seed: 1 });
+    const { reference } = session.level;
+    const last = reference.findIndex(({ command }) => command.type === type);
+    const script = reference
+      .slice(0, last + 1)
+      .map((step, index) => (index === last ? { ...step, command: { ...step.command, ...values } } : step));
+    runScript(session, script, minutes(15));
+    return session;
+  }
+
+  it.each([
+    [
+      '68-validate-and-create',
+      'createFailoverCluster',
+      { cluster: 'FILECLUST' },
+      /named FILECLUST instead of FILECLUS\..* Rename/,
+    ],
+    [
+      '12-room-for-everyone',
+      'createMailboxStore',
+      { database: 'U:\\Exchsrvr\\Sales.edb' },
+      /on drive U: instead of T:.* Move the database/,
+    ],
+  ] as const)('repairs a wrong value in %s without an undo', (levelId, type, values, text) => {
+    expect(abandon(playWith(levelId, type, values)).texts[0]).toMatch(text);
+    const helped = followHelp(playWith(levelId, type, values));
+    expect(helped).toMatchObject({ undone: 0, restarts: 0 });
+    expect(helped.session.report().medal).toBe('gold');
+  });
+
+  it('includes the step without which a repair is rejected', () => {
+    const { texts } = abandon(play('71', 1, [[120, { type: 'setWitness', witness: { kind: 'none' } }]]));
+    expect(texts[0]).toMatch(/you removed the witness\..* Turn on MGMT1\. Make \S+ the witness\./);
+  });
+
+  it('names the cord of a cause, and reconnects a server before using its console for Active Directory', () => {
+    const start = () =>
+      play('47', 327281, [
+        [300, unplug('NODE1/nic1')],
+        [305, unplug('NODE2/psu2')],
+      ]);
+    expect(abandon(start()).texts).toContainEqual(
+      expect.stringMatching(/No redundant power feed \(NODE2\)\. Connect power supply 1 of NODE2/),
+    );
+    const clients: number[] = [];
+    followHelp(start(), {
+      onStep(step, session) {
+        if (step.kind === 'act' && needsDirectory(step.command))
+          clients.push(listDirectoryClients(session.frame().world).length);
+      },
+    });
+    expect(clients).toEqual([expect.toSatisfy((count: number) => count > 0)]);
+  });
+
+  it('does not report a repaired cable as open because its node is off', () => {
+    const { findings } = abandon(
+      play('47', 1, [
+        [120, { type: 'holdPowerButton', device: 'NODE1' }],
+        [140, { type: 'connectCable', cableKind: 'crossover', from: 'NODE1/nic2', to: 'NODE2/nic2' }],
+      ]),
+    );
+    expect(findings.map(({ id }) => id).filter((id) => id.includes('heartbeat'))).toEqual([]);
+    expect(findings[0]?.id).toBe('unsafe.powerCut');
+  });
 });

@@ -121,6 +121,10 @@ function hasConflict(world: World, { conflict, subject, actual, step }: FactOf<'
     wrongType: resource?.resourceType === actual,
     wrongQuorum: quorumResource(world)?.name === actual,
     wrongAddress: rows(world, 'nic').some((nic) => nic.node === node?.id && nic.address === actual),
+    wrongName: world.cluster?.name === actual,
+    wrongDrive: rows(world, 'evs')
+      .flatMap(({ storageGroups }) => storageGroups.flatMap(({ stores }) => stores))
+      .some(({ name, database }) => name === subject && database.toUpperCase().startsWith(actual)),
     wrongEdition: node?.edition === actual,
   }[conflict];
 }

@@ -22,10 +22,10 @@ export function wrapSession(session: Session, overrides: Partial<Session>): Sess
     rewindTo: (at) => session.rewindTo(at),
     takenBack: () => session.takenBack(),
     hash: () => session.hash(),
-    worldAt: (at) => session.worldAt(at),
+    worldAt: (...moment) => session.worldAt(...moment),
     report: () => session.report(),
     save: () => session.save(),
-    fork: (at) => session.fork(at),
+    fork: (...moment) => session.fork(...moment),
     ...overrides,
   };
 }

@@ -157,8 +157,8 @@ class PhaserRackScene implements RackScene {
     });
   }
 
-  zoomToDevice(device: DeviceId): void {
-    const area = this.#getDeviceArea([device]);
+  zoomToDevice(...devices: readonly DeviceId[]): void {
+    const area = this.#getDeviceArea(devices);
     if (area !== null) this.#change(() => this.#camera.show(area));
   }
 

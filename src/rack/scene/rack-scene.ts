@@ -87,7 +87,7 @@ export interface RackScene {
    * An empty selection returns to the whole room, unless the user has moved the camera in the meantime.
    */
   followSelection(selection: RackHighlight): void;
-  zoomToDevice(device: DeviceId): void;
+  zoomToDevice(...devices: readonly DeviceId[]): void;
   zoomToPort(port: PortId): void;
   zoomBy(factor: number): void;
   fit(): void;

@@ -104,6 +104,13 @@ function listKeys(one: Proven): readonly string[] {
   ];
 }
 
+/** Whether the repair of an open cause includes the remedy for other open work. */
+const repairsToo = (cause: Proven, other: Proven): boolean =>
+  getFact(cause)?.kind === 'cause' &&
+  !cause.action &&
+  !other.action &&
+  listAdvice([cause]).some(({ command }) => listKeys(other).includes(serializeCanonical(command)));
+
 /** One action is one finding, and two actions never are (F7). */
 function merge(proven: readonly Proven[]): readonly (readonly Proven[])[] {
   const groups: Proven[][] = [];
@@ -113,7 +120,10 @@ function merge(proven: readonly Proven[]): readonly (readonly Proven[])[] {
     const group =
       groups.find((others) => one.action && others.some(({ action }) => action === one.action)) ??
       groups.find(
-        (others) => isCompatible(others) && others.flatMap(listKeys).some((key) => keys.includes(key)),
+        (others) =>
+          isCompatible(others) &&
+          (others.flatMap(listKeys).some((key) => keys.includes(key)) ||
+            others.some((other) => repairsToo(one, other) || repairsToo(other, one))),
       );
     if (group) group.push(one);
     else groups.push([one]);

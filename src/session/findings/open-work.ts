@@ -135,6 +135,7 @@ function listOpenSteps(run: RunHistory, way: WayOut): readonly Candidate[] {
   );
   const candidates = way.steps.flatMap(({ command, purpose }, index): readonly Candidate[] => {
     if (purpose.kind !== 'solution' || purpose.isPreparation || !way.isNeededToComplete(index)) return [];
+    if (way.beginsMove(index)) return [];
     const { state, action } = getStepState(run, way, index);
     const position = run.steps.findIndex(
       (one) => !one.given && isSameAction(resolveStep(world, one), command),
@@ -216,8 +217,14 @@ export function detectOpenWork(
   const exposed = exposures
     .map(toWeaknessProblem)
     .filter((fact) => isTrue(world, fact) && way?.listFixingSteps(fact).length);
+  // A cause that the trainee has repaired can stay open through other damage, which has its own finding.
+  const isRepaired = ([fact, lapse]: Suspected) =>
+    fact.kind === 'cause' &&
+    lapse === undefined &&
+    way?.findOwnStep(fact) === -1 &&
+    run.steps.some(({ cause, given }) => cause?.id === fact.cause && given);
   const all = [
-    ...left,
+    ...left.filter((one) => run.isWon || !isRepaired(one)),
     ...[...(run.isWon ? [] : listObstacles(run, way)), ...exposed].map((fact): Suspected => [fact]),
   ];
   const facts = all.filter(([fact], index) => all.findIndex(([other]) => isSameAs(fact)(other)) === index);

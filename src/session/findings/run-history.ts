@@ -146,9 +146,14 @@ export class RunHistory {
     const isRequired = (entry: LogEntry) =>
       this.isSolutionStep(entry) ||
       (this.steps.some(({ givenSeq }) => givenSeq === entry.seq) && this.isInSolution(fact));
+    // Turning a server on only reveals that its Cluster service cannot start.
+    const isInnocent = (entry: LogEntry) =>
+      isRepairCall(entry) ||
+      entry.command.type === 'askColleague' ||
+      (entry.command.type === 'pressPowerButton' && fact.kind === 'damage' && fact.damage === 'nodeStopped');
     const suspects = [...this.listActionsBefore(fact, moment), ...others.map((seq) => this.findEntry(seq))];
     return [...new Set(suspects)].flatMap((entry): readonly Claim[] =>
-      entry === undefined || isRepairCall(entry) || entry.command.type === 'askColleague' || isRequired(entry)
+      entry === undefined || isInnocent(entry) || isRequired(entry)
         ? []
         : [{ kind: 'caused', fact, moment: toMoment(moment), seqs: [entry.seq] }],
     );

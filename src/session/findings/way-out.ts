@@ -1,4 +1,4 @@
-import type { World } from '#domain';
+import { validateCommand, type World } from '#domain';
 import { areObjectivesMet, countUsersDown } from '#domain/selectors';
 import { ms, serializeCanonical } from '#kernel';
 import type { Moment } from '../counterfactual/replay-without.ts';
@@ -50,23 +50,28 @@ export class WayOut {
     return !areObjectivesMet(world) || countUsersDown(world) > 0;
   }
 
+  /** Whether a step unplugs a cable in order to connect one. */
+  beginsMove(index: number): boolean {
+    const [first, second] = this.steps.slice(index).map(({ command }) => command.type);
+    return first === 'disconnectCable' && second === 'connectCable';
+  }
+
   /** Lists the steps that belong to the same repair, cause or move of a cable as this one, or prepare it. */
   private listRelated(index: number): readonly number[] {
     const getKey = ({ purpose }: PlannedStep) =>
       purpose.kind === 'solution' ? purpose.cause : serializeCanonical(purpose);
     const key = getKey(this.getStep(index));
-    const isMove = (first: number) => {
-      const { command, purpose } = this.getStep(first);
-      return (
-        'isPreparation' in purpose ||
-        (command.type === 'disconnectCable' && this.getStep(first + 1).command.type === 'connectCable')
-      );
-    };
+    const isMove = (first: number) =>
+      'isPreparation' in this.getStep(first).purpose || this.beginsMove(first);
+    // Advice must be possible to follow, so a repair includes the step without which it is rejected.
+    const { command, purpose } = this.getStep(index);
+    const isAccepted = (_: PlannedStep, other: number) =>
+      validateCommand(this.getWorldBefore(other), command).ok;
+    const enabler = purpose.kind === 'repair' ? this.steps.findIndex(isAccepted) - 1 : -1;
     return this.steps.flatMap((step, other) =>
       other === index ||
-      (other < index &&
-        step.purpose.kind === 'solution' &&
-        haveSameObject(step.command, this.getStep(index).command)) ||
+      other === enabler ||
+      (other < index && step.purpose.kind === 'solution' && haveSameObject(step.command, command)) ||
       (key !== undefined && getKey(step) === key) ||
       (Math.abs(other - index) === 1 && isMove(Math.min(other, index)))
         ? other
@@ -88,13 +93,20 @@ export class WayOut {
     return [{ kind: 'fixes', fact, moment: this.moment, steps, until: (this.worlds[last] as World).now }];
   }
 
+  /** Returns the index of the last step that Help takes for this very fact, or -1. */
+  findOwnStep(fact: Fact): number {
+    return this.steps.findLastIndex(({ purpose }) =>
+      purpose.kind === 'repair'
+        ? isSameAs(fact)(purpose.problem)
+        : purpose.kind === 'solution' && fact.kind === 'cause' && purpose.cause === fact.cause,
+    );
+  }
+
   /** Lists the steps that may have ended a fact, the likeliest first. */
   listFixingSteps(fact: Fact): readonly number[] {
-    const own = this.steps.findLastIndex(
-      ({ purpose }) => purpose.kind === 'repair' && isSameAs(fact)(purpose.problem),
-    );
+    const own = this.findOwnStep(fact);
     // Other steps can end damage in passing, or cause it again.
-    if (own >= 0 || fact.kind === 'damage') return own < 0 ? [] : [own];
+    if (fact.kind === 'damage' || (own >= 0 && fact.kind !== 'cause')) return own < 0 ? [] : [own];
     const truths = this.worlds.map((world) => isTrue(world, fact));
     const last = Math.floor(truths.findIndex((isOpen, index) => isOpen && truths[index + 1] === false) / 2);
     const recent = Array.from({ length: Math.min(MAX_DELAY_STEPS, last + 1) }, (_, back) => last - back);
@@ -102,8 +114,8 @@ export class WayOut {
     const isOnSubject = ({ command }: PlannedStep) =>
       command.type === 'connectCable' && 'subject' in fact && command.from.startsWith(`${fact.subject}/`);
     const direct = this.steps.slice(0, last + 1).flatMap((step, index) => (isOnSubject(step) ? index : []));
-    return [...new Set([...direct.toReversed(), ...recent])].filter(
-      (index) => this.getStep(index).purpose.kind !== 'close',
+    return [...new Set([own, ...direct.toReversed(), ...recent])].filter(
+      (index) => index >= 0 && this.getStep(index).purpose.kind !== 'close',
     );
   }
 }

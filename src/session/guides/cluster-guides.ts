@@ -6,6 +6,7 @@ import {
   compareExchangeVersions,
   findAccountByName,
   findClusterServiceAccount,
+  findNameResource,
   findNetworkByName,
   findNodeByName,
   findResourceByName,
@@ -13,9 +14,11 @@ import {
   listDirectDependents,
   quorumResource,
   rows,
+  sameName,
 } from '#domain/selectors';
+import { whileOffline } from '../repairs/procedure.ts';
 import { moveQuorumTo, selectQuorum } from '../repairs/quorum-repairs.ts';
-import { type Guide, inPlace, onNode, when } from './guide.ts';
+import { type Guide, inPlace, onNode, type StepContext, when } from './guide.ts';
 import { resourceGuides } from './resource-guides.ts';
 
 export const hasCluster = ({ cluster }: World): boolean => cluster !== null;
@@ -30,15 +33,35 @@ const startTasks = new Map([
   ['/fixquorum', 'fixQuorum'],
 ] as const);
 
+/** A new name takes effect when the cluster's Network Name resource comes online again (R-28). */
+export function findNameConflict(
+  world: World,
+  { cluster: wanted }: { cluster: string },
+  { solution }: StepContext,
+) {
+  const actual = world.cluster?.name ?? wanted;
+  if (sameName(actual, wanted) || solution.some(({ type }) => type === 'renameCluster')) return false;
+  const resource = findNameResource(world, actual)?.name ?? '';
+  const repair = whileOffline(
+    world,
+    resource,
+    { type: 'renameCluster', name: wanted },
+    { type: 'onlineResource', resource },
+  );
+  return { conflict: 'wrongName', subject: resource, actual, wanted, repair } as const;
+}
+
 const createCluster = {
   isDone: hasCluster,
-  findConflict(world, { quorumDisk, cluster: subject }, { solution }) {
+  findConflict(world, command, context) {
+    const { quorumDisk, cluster: subject } = command;
     const actual = quorumResource(world)?.name ?? '';
     const wanted = rows(world, 'resource').find(
       ({ parameters }) => world.entities.disk[parameters.disk ?? 'disk:']?.volume?.letter === quorumDisk,
     )?.name;
-    if (wanted === undefined || wanted === actual) return false;
-    if (solution.some((one) => one.type === 'setQuorum' && one.resource === actual)) return false;
+    const isPlanned = context.solution.some((one) => one.type === 'setQuorum' && one.resource === actual);
+    if (wanted === undefined || wanted === actual || isPlanned)
+      return findNameConflict(world, command, context);
     return { conflict: 'wrongQuorum', subject, actual, wanted, repair: moveQuorumTo(world, wanted) };
   },
   adapt: (world, command) => ({
@@ -75,7 +98,10 @@ export const clusterGuides = {
       ...onNode,
       isDone: (world, { node }) => findNodeByName(world, node)?.clusterMember === false,
     },
-    renameCluster: {},
+    renameCluster: {
+      lines: ({ name }) => [`cluster /rename:${name}`],
+      powerShell: ({ name }) => `(Get-Cluster).Name = "${name}"`,
+    },
     setNetworkProperties: {
       identity: ['role'],
       objects: ({ network }) => [network],

@@ -1,6 +1,7 @@
 // The commands for Exchange, its databases and their backups.
 import type { Command, CommandOf, World } from '#domain';
 import {
+  driveLetterOfPath,
   findEvsByName,
   findNodeByName,
   findStorageGroupByName,
@@ -14,6 +15,7 @@ import {
   rows,
   sameName,
 } from '#domain/selectors';
+import { issue } from '../repairs/procedure.ts';
 import { type Guide, inPlace, onNode, quote, when } from './guide.ts';
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('\\'));
@@ -22,6 +24,17 @@ function findLogs(world: World, { server, storageGroup }: CommandOf<'moveLogFile
   const evs = findEvsByName(world, server);
   const group = evs && findStorageGroupByName(evs, storageGroup);
   return group && { group, prefix: getLogPrefix(evs, group), checkpoint: getCheckpointLog(world, group) };
+}
+
+function findDriveConflict(world: World, command: CommandOf<'createMailboxStore'>) {
+  const { node, server, storageGroup, store, database } = command;
+  const evs = findEvsByName(world, server);
+  const built = evs && findStorageGroupByName(evs, storageGroup)?.stores.find(({ name }) => name === store);
+  const [actual = '', wanted = ''] = [built?.database ?? database, database].map(
+    (path) => `${driveLetterOfPath(path)}:`,
+  );
+  const repair = issue(world, { type: 'setStorePath', node, server, storageGroup, store, database });
+  return actual !== wanted && ({ conflict: 'wrongDrive', subject: store, actual, wanted, repair } as const);
 }
 
 /** The files of a virtual server are on whichever node hosts it. */
@@ -76,7 +89,7 @@ const onStore = { identity: ['storageGroup', 'store'] } as const;
 export const exchangeGuides = {
   ...inPlace('exchange-system-manager', {
     createStorageGroup: {},
-    createMailboxStore: { names: 'store' },
+    createMailboxStore: { names: 'store', findConflict: findDriveConflict },
     createPublicStore: {},
     mountStore: onStore,
     dismountStore: onStore,

@@ -1,9 +1,15 @@
 // The commands that only current clusters have.
 import type { CommandOf } from '#domain';
 import { CUMULATIVE_UPDATE_ID, findWitnessResource } from '#domain/selectors';
-import { hasCluster, isNodeUp } from './cluster-guides.ts';
+import { findNameConflict, hasCluster, isNodeUp } from './cluster-guides.ts';
 import { assign, inPlace, listNames, onNode, optional, quoteName } from './guide.ts';
 import { rollingUpdateStep } from './rolling-update.ts';
+
+const getMembershipProperties = (command: CommandOf<'setMembershipSettings'>) => ({
+  SameSubnetThreshold: command.sameSubnetThreshold,
+  QuarantineThreshold: command.quarantineThreshold,
+  QuarantineDuration: command.quarantineDurationSeconds,
+});
 
 function formatWitness({ witness }: CommandOf<'setWitness'>): string {
   if (witness.kind === 'none') return '-NoWitness';
@@ -22,6 +28,7 @@ export const failoverGuides = inPlace('powershell', {
   },
   createFailoverCluster: {
     isDone: hasCluster,
+    findConflict: findNameConflict,
     powerShell: ({ cluster, nodes, address, noStorage }) =>
       `New-Cluster -Name ${cluster} -Node ${listNames(nodes)} -StaticAddress ${address}${optional('NoStorage', noStorage)}`,
   },
@@ -71,11 +78,7 @@ export const failoverGuides = inPlace('powershell', {
   setMembershipSettings: {
     task: ({ sameSubnetThreshold }) =>
       sameSubnetThreshold === undefined ? 'quarantineSettings' : 'heartbeatThreshold',
-    powerShell: (command) =>
-      assign('Get-Cluster', {
-        SameSubnetThreshold: command.sameSubnetThreshold,
-        QuarantineThreshold: command.quarantineThreshold,
-        QuarantineDuration: command.quarantineDurationSeconds,
-      }).join('; '),
+    properties: getMembershipProperties,
+    powerShell: (command) => assign('Get-Cluster', getMembershipProperties(command)).join('; '),
   },
 });

@@ -3,6 +3,8 @@ import type { ConsoleId } from '#levels';
 import type { DamageKind } from '../repairs/damage.ts';
 import type { Procedure } from '../repairs/procedure.ts';
 
+type Properties = Readonly<Record<string, number | undefined>>;
+
 /** Where a trainee issues a command. `screen` is a server's screen itself, such as its Start menu or Setup. */
 export type CommandPlace =
   | ConsoleId
@@ -35,6 +37,8 @@ export interface Conflict {
     | 'wrongType'
     | 'wrongQuorum'
     | 'wrongAddress'
+    | 'wrongName'
+    | 'wrongDrive'
     | 'wrongEdition';
   readonly subject: string;
   readonly actual: string;
@@ -89,6 +93,8 @@ export interface Guide<C extends Command = Command> {
   readonly assumes?: Partial<C>;
   /** Returns the values that its text needs besides its own fields. */
   values?(command: C, world: World): TextValues;
+  /** Returns the numeric properties that it sets, under their Windows names. */
+  properties?(command: C): Properties;
 
   // Its command line
 
@@ -121,7 +127,7 @@ export const listNames = (names: readonly string[] = []): string => names.map(qu
 export const optional = (name: string, value: string | boolean | undefined): string =>
   value ? ` -${name}${value === true ? '' : ` ${value}`}` : '';
 /** Formats a PowerShell assignment to each property that has a value. */
-export const assign = (object: string, properties: Readonly<Record<string, number | undefined>>) =>
+export const assign = (object: string, properties: Properties) =>
   Object.entries(properties).flatMap(([name, value]) =>
     value === undefined ? [] : `(${object}).${name} = ${value}`,
   );

@@ -64,6 +64,10 @@ export const isEquivalent = (wanted: Command, given: Command): boolean =>
 export const getUsualPlace = (command: Command): CommandPlace | null =>
   getGuide(command).otherPlace?.(command) || getGuide(command).place;
 
+/** Whether a command is issued in a console that needs a domain controller. */
+export const needsDirectory = (command: Command): boolean =>
+  ['users-and-computers', 'group-policy', 'dns'].includes(getUsualPlace(command) ?? '');
+
 /** A command to issue, with what its text needs from the world. `key` is null if no text fits. */
 export interface Task {
   readonly command: Command;
@@ -72,9 +76,12 @@ export interface Task {
 }
 
 export function toTask(world: World, command: Command): Task {
-  const { task = () => command.type, assumes = {}, values } = getGuide(command);
+  const { task = () => command.type, assumes = {}, values, properties } = getGuide(command);
   const key = hasSameValues(assumes, command) ? task(command, world) : null;
-  return { command, key, values: values?.(command, world) ?? {} };
+  const settings = Object.entries(properties?.(command) ?? {})
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name} = ${value}`))
+    .join(', ');
+  return { command, key, values: { ...values?.(command, world), ...(settings && { settings }) } };
 }
 
 /** Lists the lines that issue a command at a command prompt, in order. The list is empty if there are none. */

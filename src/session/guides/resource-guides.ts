@@ -8,6 +8,7 @@ import {
   groupState,
   listClusterNodes,
   resourceState,
+  restartActionCodes,
   rows,
 } from '#domain/selectors';
 import { changeGroup, getGroupOfResource, whileOffline } from '../repairs/procedure.ts';
@@ -78,6 +79,11 @@ const failbackTasks = {
   window: 'failbackWindow',
 } as const;
 
+const getFailoverProperties = (command: Partial<CommandOf<'setGroupProperties'>>) => ({
+  FailoverThreshold: command.failoverThreshold,
+  FailoverPeriod: command.failoverPeriodHours,
+});
+
 const setGroupProperties = {
   isDone(world, { group, preferredOwners, antiAffinityClasses = [], failback }) {
     const row = findGroupByName(world, group);
@@ -102,16 +108,14 @@ const setGroupProperties = {
       ...when(classes !== undefined, `AntiAffinityClassNames="${classes?.join('","')}"`),
       ...when(typeof state === 'boolean', `PersistentState=${Number(state)}`),
     ].map((property) => `cluster group ${quote(group)} /prop ${property}`),
-  powerShell: ({ group, preferredOwners: owners = [], failoverThreshold, failoverPeriodHours }) =>
+  properties: getFailoverProperties,
+  powerShell: ({ group, preferredOwners: owners = [], ...command }) =>
     [
       ...when(
         owners.length > 0,
         `Set-ClusterOwnerNode -Group ${quoteName(group)} -Owners ${listNames(owners)}`,
       ),
-      ...assign(`Get-ClusterGroup ${quoteName(group)}`, {
-        FailoverThreshold: failoverThreshold,
-        FailoverPeriod: failoverPeriodHours,
-      }),
+      ...assign(`Get-ClusterGroup ${quoteName(group)}`, getFailoverProperties(command)),
     ].join('; '),
 } satisfies Guide<CommandOf<'setGroupProperties'>>;
 
@@ -134,6 +138,14 @@ const setResourceProperties = {
     if ((command.looksAliveMs ?? command.isAliveMs) !== undefined) return 'pollIntervals';
     return command.pendingTimeoutMs === undefined ? null : 'pendingTimeout';
   },
+  properties: (command) => ({
+    RestartAction: command.restartAction && restartActionCodes[command.restartAction],
+    RestartThreshold: command.restartThreshold,
+    RestartPeriod: command.restartPeriodMs,
+    LooksAlivePollInterval: command.looksAliveMs,
+    IsAlivePollInterval: command.isAliveMs,
+    PendingTimeout: command.pendingTimeoutMs,
+  }),
   lines: ({ resource, maintenance }) =>
     when(
       maintenance !== undefined,
@@ -182,7 +194,10 @@ export const resourceGuides = {
     powerShell: ({ resource }) => `Start-ClusterResource ${quoteName(resource)}`,
   },
   // A failed resource cannot be taken offline, and can be changed or deleted as it is.
-  offlineResource: { isDone: isResourceIn('Offline', 'Failed') },
+  offlineResource: {
+    isDone: isResourceIn('Offline', 'Failed'),
+    powerShell: ({ resource }) => `Stop-ClusterResource ${quoteName(resource)}`,
+  },
   failResource: {},
   addRegistryCheckpoint: {},
   removeRegistryCheckpoint: {},

@@ -1,5 +1,6 @@
 import type { Command, ComputerNode, Device, PortId, World } from '#domain';
 import {
+  canReachDomainController,
   findDeviceByName,
   findNodeByName,
   findPart,
@@ -26,6 +27,12 @@ export function findAdminNode(world: World, preferred?: string): string {
     computers[0];
   return node?.name ?? '';
 }
+
+/** Lists the servers on which the consoles for Active Directory work, the cluster's nodes first. */
+export const listDirectoryClients = (world: World): readonly string[] =>
+  [...listActiveMembers(world), ...rows(world, 'node')].flatMap(({ id, name, domain }) =>
+    domain !== null && isWindowsRunning(world, id) && canReachDomainController(world, id) ? name : [],
+  );
 
 /** Returns the server on which a command takes effect, or any suitable one if the command names none. */
 export const findOwnNode = (world: World, command: Command): string =>

@@ -14,7 +14,8 @@ import {
   listVisibleMissingParts,
 } from '#domain/selectors';
 import { minutes } from '#kernel';
-import { getGuide } from '../guides/guides.ts';
+import { getGuide, needsDirectory } from '../guides/guides.ts';
+import { listDirectoryClients } from '../guides/targets.ts';
 import { needsOnlyTime } from '../pace/automatic-pace.ts';
 import { listDamage } from '../repairs/problems.ts';
 import { listHandoverWeaknesses } from '../scoring/handover.ts';
@@ -118,7 +119,7 @@ function giveUntilDone(
 function prepare(trial: Trial, step: RunStep, solution: readonly RunStep[]): void {
   const damage = listDamage(trial.world, getGuide(step.command).needsRepairOf ?? []);
   for (const problem of [...listConflicts(trial.world, [step], solution), ...damage])
-    tryRepair(trial, problem);
+    tryRepair(trial, problem, step.objective);
   const findRunningDevice = () => {
     const verdict = trial.query(withOwnNames(trial.world, step, solution));
     return !verdict.ok && verdict.reason === 'device.stillOn' ? String(verdict.params['device']) : null;
@@ -145,7 +146,10 @@ function takeStep(trial: Trial, step: RunStep, solution: readonly RunStep[]): vo
     return guide.adapt?.(world, command) ?? command;
   };
   const isDone = (world: World) => isStepDone(world, step, solution);
-  const isReady = ({ world, session }: Trial) => isDone(world) || session.query(toCommand(world)).ok;
+  const hasConsole = (world: World) =>
+    !needsDirectory(step.command) || listDirectoryClients(world).length > 0;
+  const isReady = ({ world, session }: Trial) =>
+    isDone(world) || (session.query(toCommand(world)).ok && hasConsole(world));
   // A script's wait is mostly time to think. It matters only while something is in progress.
   if (step.waitMs > 0 && !trial.waitBriefly('work', step.waitMs)) trial.waitBriefly('cluster', step.waitMs);
   if (step.given !== undefined || guide.needsIdleCluster) trial.waitForRest('cluster', isDone);

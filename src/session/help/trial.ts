@@ -79,9 +79,9 @@ export class Trial {
     return this.world.now - this.state.since;
   }
 
-  /** Records which objectives the repairs since an earlier state have affected. */
-  labelRepairs(earlier: Trial): void {
-    const objectives = listChangedObjectives(earlier.world, this.world);
+  /** Records which objectives the repairs since an earlier state have affected, or have prepared for. */
+  labelRepairs(earlier: Trial, preparedFor?: string): void {
+    const objectives = listChangedObjectives(earlier.world, this.world).concat(preparedFor ?? []);
     const steps = this.steps.map((step, index) =>
       index >= earlier.steps.length && step.purpose.kind === 'repair'
         ? { ...step, purpose: { ...step.purpose, objectives } }

@@ -87,7 +87,7 @@ export function listProblems({ world, session, budget }: Trial): readonly Proble
 }
 
 /** Carries out a repair, and starts the groups that it has stopped. Nothing is kept unless the problem is gone. */
-export const tryRepair = (trial: Trial, problem: Problem): boolean =>
+export const tryRepair = (trial: Trial, problem: Problem, preparedFor?: string): boolean =>
   trial.attempt((copy) => {
     const start = getWorldAtLogStart(copy.session);
     const run = (on: Trial, one: Problem) => {
@@ -101,7 +101,7 @@ export const tryRepair = (trial: Trial, problem: Problem): boolean =>
     for (const group of listStopped().filter((one) => !wasStopped.some((other) => isSameProblem(one, other))))
       copy.attempt((on) => run(on, group) && !isProblemPresent(on.world, group));
     copy.waitForRest('all', (world) => !isProblemPresent(world, problem));
-    copy.labelRepairs(trial);
+    copy.labelRepairs(trial, preparedFor);
     return !copy.isRunning || !isProblemPresent(copy.world, problem);
   });
 

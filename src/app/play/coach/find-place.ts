@@ -10,7 +10,9 @@ import {
   findPowerShellStep,
   getUsualPlace,
   listActiveMembers,
+  listDirectoryClients,
   listPromptLines,
+  needsDirectory,
 } from '#session';
 import { startMenuFolderByConsole } from './console-path-model.ts';
 import { getConsoleTitle } from './console-summary.ts';
@@ -46,7 +48,9 @@ export function findPlace(world: World, command: Command, tools?: Tools): Comman
 /** Returns the server on which to open a console for a command. */
 export function findConsoleNode(world: World, command: Command, id: ConsoleId): string {
   if (id === 'cluster-administrator' && command.type !== 'createCluster') return findAdminNode(world);
-  return findPowerShellStep(world, command)?.node ?? findOwnNode(world, command);
+  const node = findPowerShellStep(world, command)?.node ?? findOwnNode(world, command);
+  const clients = needsDirectory(command) ? listDirectoryClients(world) : [];
+  return clients.includes(node) ? node : (clients[0] ?? node);
 }
 
 /** Returns the side of the rack on which a command's port, button or part is. */

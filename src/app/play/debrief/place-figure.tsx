@@ -1,8 +1,9 @@
 import { Suspense, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fullDisclosure, selectDevice } from '#cluster-view';
-import type { World } from '#domain';
-import type { Place, Session } from '#session';
+import type { PortId, World } from '#domain';
+import { findCableAtPort } from '#domain/selectors';
+import { listCableEnds, type Place, type Session } from '#session';
 import { lazyView } from '#ui';
 import { createFrozenSession } from '../../game/frozen-session.ts';
 import { getSelectionStore } from '../../game/selection.ts';
@@ -52,6 +53,9 @@ const WATCH_ONLY = {
   onCabling: ignore,
 };
 
+/** In pixels. A lower figure shows only one end of a cable, because the ports would be unreadable. */
+const MIN_HEIGHT_FOR_CABLE = 240;
+
 function RackCloseUp({ session, world, place }: Props<Extract<Place, { view: 'rack' }>>) {
   const { device, part, isPowerButton } = place;
   const snapshot = useMemo(() => createFrozenSession(session, world).session, [session, world]);
@@ -60,7 +64,10 @@ function RackCloseUp({ session, world, place }: Props<Extract<Place, { view: 'ra
     if (scene === null) return;
     scene.setView(isPowerButton ? 'front' : 'rear');
     getSelectionStore(snapshot).set(part === null ? selectDevice(world, device) : { kind: 'part', id: part });
-    scene.zoomToDevice(device);
-  }, [scene, snapshot, world, device, part, isPowerButton]);
+    const cable = findCableAtPort(world, part as PortId);
+    const isTall = (box.current?.clientHeight ?? 0) >= MIN_HEIGHT_FOR_CABLE;
+    const ends = cable && isTall ? listCableEnds(world, cable.from, cable.to) : [];
+    scene.zoomToDevice(device, ...ends.flatMap((end) => end?.id ?? []));
+  }, [box, scene, snapshot, world, device, part, isPowerButton]);
   return <div className="place-figure-rack" data-unavailable={trouble !== null} ref={box} />;
 }

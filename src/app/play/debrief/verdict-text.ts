@@ -46,8 +46,6 @@ function describeService({ report, world }: JudgedRun): Text {
       title: t('debrief:verdict.service.down'),
       detail: t('debrief:verdict.service.usersDown', { count }),
     };
-  if (!report.served)
-    return { title: t('debrief:verdict.service.none'), detail: t('debrief:verdict.service.notServed') };
   const users = formatNumber(countScoredUsers(world));
   const outages = Object.values(world.ledger.open);
   if (outages.length === 0)
@@ -148,13 +146,13 @@ export const endedBeforeService = ({ outcome, served }: ScoreReport): boolean =>
 export function listAnswers(run: JudgedRun): readonly VerdictAnswer[] {
   const { report } = run;
   const limits = getMedalLimits(report);
-  const isServing = report.served && report.assessment?.usersDown === 0;
+  const isServing = report.assessment?.usersDown === 0;
   const aboutUsers: readonly VerdictAnswer[] = [
     { question: 'service', limit: isServing ? 'gold' : limits.service, ...describeService(run) },
     { question: 'downtime', limit: limits.downtime, ...describeDowntime(run, limits.downtime) },
   ];
   return [
-    ...(endedBeforeService(report) ? [] : aboutUsers),
+    ...(report.served ? aboutUsers : []),
     { question: 'safety', limit: limits.safety, ...describeSafety(run) },
     {
       question: 'completeness',

@@ -5,11 +5,13 @@ import { ms } from '#kernel';
 import { ApiErrorNotice } from '../../../platform/api/api-error-notice.tsx';
 import { hrefOf } from '../../../platform/routes/route.ts';
 import { PlaceFigure } from '../../../play/debrief/place-figure.tsx';
+import { formatSimulatedClock } from '../../../play/room/clock-text.ts';
 import { CodeText } from '../../../shell/code-text.tsx';
 import { LinkButton } from '../../../shell/controls/button.tsx';
 import { DialogBody, DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
+import { formatElapsedTime } from '../dashboard/elapsed-time.ts';
 import { useInstructorApi } from '../data/instructor-api.ts';
 import { replaySeatAttempt } from '../data/seat-runs.ts';
 import type { CommonFinding, Occurrence } from './common-findings.ts';
@@ -17,7 +19,8 @@ import { explainFinding, nameFinding } from './finding-name.ts';
 import './findings.css';
 
 /** Shows where a finding happened, on the rack or in the console, at a moment when it can be seen. */
-export function FindingMoment({ occurrence: { run, finding } }: { readonly occurrence: Occurrence }) {
+export function FindingMoment(props: { readonly occurrence: Occurrence; readonly quotesDebrief?: boolean }) {
+  const { run, finding } = props.occurrence;
   const { t } = useTranslation('courses');
   const api = useInstructorApi();
   const { seat, attempt } = run;
@@ -25,12 +28,24 @@ export function FindingMoment({ occurrence: { run, finding } }: { readonly occur
   const session = replayed?.ok ? replayed.value.session : null;
   const { moment, place } = finding.scene ?? {};
   const world = useMemo(() => moment && session?.worldAt(ms(moment.at), moment.logLength), [session, moment]);
+  const formatTime = (at: number) =>
+    session ? formatSimulatedClock(session.frame().world, at) : formatElapsedTime(at);
   return (
-    <div className="finding-moment">
-      {replayed === null && <p role="status">{t('loading')}</p>}
-      {replayed?.ok === false && <ApiErrorNotice problem={replayed.error} />}
-      {session && world && place && <PlaceFigure session={session} world={world} place={place} />}
-    </div>
+    <>
+      {props.quotesDebrief && replayed !== null && (
+        <>
+          <p className="class-quiet">{t('review.debrief')}</p>
+          <p>
+            <CodeText text={joinFindingText(explainFinding(finding, formatTime))} />
+          </p>
+        </>
+      )}
+      <div className="finding-moment">
+        {replayed === null && <p role="status">{t('loading')}</p>}
+        {replayed?.ok === false && <ApiErrorNotice problem={replayed.error} />}
+        {session && world && place && <PlaceFigure session={session} world={world} place={place} />}
+      </div>
+    </>
   );
 }
 
@@ -59,11 +74,7 @@ export function MomentDialog(props: {
               onChange={setName}
             />
           )}
-          <p className="class-quiet">{t('review.debrief')}</p>
-          <p>
-            <CodeText text={joinFindingText(explainFinding(finding))} />
-          </p>
-          <FindingMoment key={occurrence.name} occurrence={occurrence} />
+          <FindingMoment key={occurrence.name} occurrence={occurrence} quotesDebrief />
         </div>
       </DialogBody>
       <DialogCloseActions onClose={onClose}>

@@ -77,4 +77,5 @@ export function nameFinding(finding: ReportedFinding): string {
 }
 
 /** Returns the sentences of the trainee's own debrief. */
-export const explainFinding = (finding: ReportedFinding) => describeFinding(finding, getContext(finding));
+export const explainFinding = (finding: ReportedFinding, formatTime = formatElapsedTime) =>
+  describeFinding(finding, { ...getContext(finding), formatTime });

@@ -40,6 +40,7 @@ export function Hints({ game, view, text, count, total }: HintsProps) {
   const step = useNextStep(game, needsStep);
   const tools = useStore(getToolStore(game));
   const { hints = [], title = view?.id } = (view && text?.objectives[view.id]) ?? {};
+  if (world.goal.outcome !== 'running') return null;
   const isRetreat = step?.kind === 'undo' || step?.kind === 'restart';
   // In a lab, there is no point in a clue to work that cannot be finished.
   if (isRetreat && !hidesCauses(session))
