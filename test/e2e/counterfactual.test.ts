@@ -14,14 +14,14 @@ it('the debrief of a case explains the cause, the clues, the fix and the mistake
   const page = await sharedDesktopPage();
   await importRun(page, playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' }));
   const mistake = page.getByRole('region', { name: 'Findings' });
-  await mistake.getByText('Restart a computer: NODE1').waitFor();
+  await mistake.getByText(/you restarted NODE1/).waitFor();
   const headings = await page
     .locator('#debrief-lessons')
     .getByRole('heading', { level: 2 })
     .allTextContents();
   expect(headings.slice(0, 3)).toEqual(['Root cause', 'Clues', 'The right fix']);
   const causes = await page.getByRole('region', { name: 'Root cause' }).textContent();
-  await page.locator('.timeline-label', { hasText: 'Mistake: Restart a computer: NODE1' }).waitFor();
+  await page.locator('.timeline-label', { hasText: 'Mistake: Restart NODE1' }).waitFor();
   expect(causes).toContain('Clock skew (NODE2)');
   expect(causes).toContain('You named the right cause but the wrong component.');
   expect(causes).toContain('Windows stopped responding (NODE2)');
@@ -41,9 +41,11 @@ it('the debrief lists the paused node first and replays the failure with that we
   const first = page
     .getByRole('region', { name: 'Findings' })
     .getByRole('listitem')
-    .filter({ hasText: 'That caused avoidable downtime.' });
-  await first.getByText('your run has 856 user-minutes of downtime instead of 103,247.').waitFor();
-  expect(await first.first().textContent()).toContain('NODE2 was paused.');
+    .filter({ hasText: 'NODE2 is paused' });
+  await first.getByText('A timely fix saves 102,391 user-minutes of downtime.').waitFor();
+  expect(
+    await page.getByRole('region', { name: 'Findings' }).getByRole('listitem').first().textContent(),
+  ).toContain('NODE2 is paused');
   await first.getByRole('button', { name: 'Try it with the fix' }).click();
   await skipButton(page).waitFor();
   // The failure occurs in one minute. The resulting debrief must show the predicted downtime.

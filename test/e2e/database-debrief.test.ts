@@ -37,12 +37,12 @@ it('blames lost mail on the repair of a bad page, and the outage on the dismount
   session.advanceTo(ms(session.level.setup.deadlineMs));
   const page = await openRun(session);
   const card = page.getByRole('region', { name: 'Findings' });
-  await card.getByRole('progressbar').waitFor({ state: 'detached' });
+  await card.getByRole('listitem').first().waitFor();
   expect(await card.getByRole('listitem').allTextContents()).toEqual([
-    expect.stringContaining('You did not fix this cause: Database corruption'),
-    expect.stringContaining('You did not fix this cause: Loose, faulty or misconnected cable'),
     expect.stringContaining('The repair with eseutil /p discarded'),
-    expect.stringContaining('Dismount a store'),
+    expect.stringContaining('still open at the end: Database corruption'),
+    expect.stringContaining('still open at the end: Loose, faulty or misconnected cable'),
+    expect.stringContaining('you dismounted Mailbox Store (EVS1)'),
   ]);
   expect(await card.textContent()).toContain('at the end counts as lost');
   expect(await page.getByRole('region', { name: 'Result', exact: true }).textContent()).toContain(

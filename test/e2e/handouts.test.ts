@@ -52,7 +52,10 @@ it('prints the handouts and instructor notes of a course', async () => {
   await page.getByRole('link', { name: 'Show instructor notes' }).press('Enter');
   await page.getByText('w32tm /resync').waitFor();
   // Only the level's source files contain this faulty run.
-  await page.getByText('Dismount a store: EVS1').waitFor();
+  await page
+    .getByText(/you dismounted Mailbox Store \(EVS1\)/)
+    .first()
+    .waitFor();
   await page.getByText('The trainee’s debrief says:').first().waitFor();
   await page.getByText('Simulating the common mistakes').waitFor({ state: 'detached' });
   expect(await findScreenProblems(page, 'instructor notes')).toEqual([]);

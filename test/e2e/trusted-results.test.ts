@@ -101,7 +101,10 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await instructor.getByRole('heading', { name: 'Run not finished' }).waitFor();
   await instructor.getByText('This debrief is written for the trainee').waitFor();
   // The cause's name and component, not its ID.
-  await instructor.getByText(/You did not fix this cause: [A-Z][^.]+ \(\w+\)\./).waitFor();
+  await instructor
+    .getByText(/This cause was still open at the end: [A-Z][^.]+ \(\w+\)\./)
+    .first()
+    .waitFor();
   expect(await findScreenProblems(instructor, 'unfinished-attempt')).toEqual([]);
   await instructor.getByRole('link', { name: 'Close debrief for Anna (attempt 1)' }).press('Enter');
   const [file] = await Promise.all([instructor.waitForEvent('download'), press(instructor, 'Export CSV')]);

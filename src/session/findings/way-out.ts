@@ -19,17 +19,20 @@ export class WayOut {
   readonly steps: readonly PlannedStep[];
   /** The worlds just before and just after each step, in turn, and the one at the end. */
   readonly worlds: readonly World[];
+  /** The run's last world, as if it could still be continued. */
+  private readonly unchanged: World;
 
-  private constructor(moment: Moment, { steps, worlds, world }: Trial) {
+  private constructor(moment: Moment, { steps, worlds, world }: Trial, end: World) {
+    this.unchanged = { ...end, goal: { ...end.goal, outcome: 'running' } };
     this.moment = moment;
     this.steps = steps;
     this.worlds = [...worlds, world];
   }
 
-  static find({ session, steps }: RunHistory, moment: Moment, isAnyEnough = false): WayOut | null {
+  static find({ session, steps, end }: RunHistory, moment: Moment, isAnyEnough = false): WayOut | null {
     const trial =
       steps.length === 0 ? null : completeRun(session.fork(ms(moment.at), moment.logLength), isAnyEnough);
-    return trial && new WayOut(moment, trial);
+    return trial && new WayOut(moment, trial, end.world);
   }
 
   getStep(index: number): PlannedStep {
@@ -56,6 +59,14 @@ export class WayOut {
     return first === 'disconnectCable' && second === 'connectCable';
   }
 
+  /** Returns the step without which a repair is rejected, however long the trainee waits, or a negative number. */
+  private findEnabler(index: number): number {
+    const { command, purpose } = this.getStep(index);
+    const isAccepted = (world: World) => validateCommand(world, command).ok;
+    if (purpose.kind !== 'repair' || isAccepted(this.unchanged)) return -1;
+    return this.steps.findIndex((_, other) => isAccepted(this.getWorldBefore(other))) - 1;
+  }
+
   /** Lists the steps that belong to the same repair, cause or move of a cable as this one, or prepare it. */
   private listRelated(index: number): readonly number[] {
     const getKey = ({ purpose }: PlannedStep) =>
@@ -63,11 +74,8 @@ export class WayOut {
     const key = getKey(this.getStep(index));
     const isMove = (first: number) =>
       'isPreparation' in this.getStep(first).purpose || this.beginsMove(first);
-    // Advice must be possible to follow, so a repair includes the step without which it is rejected.
-    const { command, purpose } = this.getStep(index);
-    const isAccepted = (_: PlannedStep, other: number) =>
-      validateCommand(this.getWorldBefore(other), command).ok;
-    const enabler = purpose.kind === 'repair' ? this.steps.findIndex(isAccepted) - 1 : -1;
+    const { command } = this.getStep(index);
+    const enabler = this.findEnabler(index);
     return this.steps.flatMap((step, other) =>
       other === index ||
       other === enabler ||
