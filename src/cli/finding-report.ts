@@ -1,5 +1,5 @@
-import { describeComponent, describeFinding, type FindingContext, joinFindingText } from '#content';
-import { listCauseComponents } from '#domain/selectors';
+import { describeFinding, type FindingContext, joinFindingText } from '#content';
+import { listCauseComponents, serviceComponents } from '#domain/selectors';
 import { DAY_MS, toPlainText } from '#kernel';
 import { type Finding, fillRunPlaceholders, getLevelActivity, type Session } from '#session';
 import { formatElapsedTime, formatUserMinutes, translatePlain } from './report-text.ts';
@@ -27,7 +27,9 @@ function createContext(session: Session): FindingContext {
       if (cause === undefined) return id;
       const [component] = listCauseComponents(cause);
       const kind = translatePlain(`incident:cause.${cause.kind}`, {});
-      return component === undefined ? kind : `${kind} (${describeComponent(component, translatePlain)})`;
+      const service = serviceComponents.find((one) => one === component);
+      const name = service ? translatePlain(`incident:service.${service}`, {}) : component;
+      return name === undefined ? kind : `${kind} (${name})`;
     },
   };
 }

@@ -53,7 +53,7 @@ export { describeProblem, nameProblem } from './problem-text.ts';
 export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
 export { describeResourceFailure } from './resource-failure-text.ts';
 export { resourceTypeTextKeys } from './resource-type-text.ts';
-export { describeComponent, faultTargetName } from './target-name.ts';
+export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
 export {
   type CurrentEventKey,

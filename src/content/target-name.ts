@@ -1,6 +1,4 @@
 import type { FaultTarget } from '#domain';
-import { serviceComponents } from '#domain/selectors';
-import type { Translate } from '#i18n';
 
 /** Returns the display name of a fault target, or null if it has none. `portName` formats port IDs. */
 export function faultTargetName(target: FaultTarget, portName: (id: string) => string): string | null {
@@ -29,10 +27,4 @@ export function faultTargetName(target: FaultTarget, portName: (id: string) => s
     case 'evs':
       return [target.evs, target.store ?? target.storageGroup].filter(Boolean).join(', ');
   }
-}
-
-/** Returns the display name of a component that an incident report can name. */
-export function describeComponent(name: string, translate: Translate): string {
-  const service = serviceComponents.find((one) => one === name);
-  return service === undefined ? name : translate(`incident:service.${service}`, {});
 }

@@ -1,4 +1,8 @@
-import { describeComponent } from '#content';
-import { translate } from '#i18n';
+import { serviceComponents } from '#domain/selectors';
+import { t } from '#i18n';
 
-export const formatComponentName = (name: string): string => describeComponent(name, translate);
+/** Returns the display name of a component that an incident report can name. */
+export function formatComponentName(name: string): string {
+  const service = serviceComponents.find((one) => one === name);
+  return service === undefined ? name : t(`incident:service.${service}`);
+}
