@@ -58,7 +58,7 @@ function adaptToFixes(world: World, command: Command, fixes: readonly string[]):
 
 /** Plays a run again from its start. It cannot end early, and its faults keep their times. */
 function replay(run: Session, { until, logLength, without = [], keepsTargets = true, fixes = [] }: Replay) {
-  const { events } = run.frame().world;
+  const { events, now: endsAt } = run.frame().world;
   const start = createSession(run).frame().world;
   const later = events.slice(start.events.length);
   const strikes = events.flatMap(({ type, at, data }) =>
@@ -72,7 +72,11 @@ function replay(run: Session, { until, logLength, without = [], keepsTargets = t
   const diverge = () => {
     if (!hasDiverged)
       world = pinFaultsToOccurrences(
-        { ...world, goal: { ...world.goal, objectives: [...world.goal.objectives, NEVER] } },
+        {
+          ...world,
+          goal: { ...world.goal, objectives: [...world.goal.objectives, NEVER] },
+          queue: world.queue.filter(({ at, event }) => at >= endsAt || event.type !== 'DEADLINE'),
+        },
         strikes,
       );
     hasDiverged = true;
@@ -99,7 +103,8 @@ function replay(run: Session, { until, logLength, without = [], keepsTargets = t
     if (at > until) break;
     passTo(at);
     if (without.includes(seq)) diverge();
-    if (without.includes(seq) || (wasRejected && hasDiverged)) continue;
+    // A fix can make a rejected command work, but leaving out an action must not add one.
+    if (without.includes(seq) || (wasRejected && hasDiverged && fixes.length === 0)) continue;
     if (!wasRejected && !validateCommand(world, command).ok) rejected += 1;
     const adapted = fixes.length === 0 ? command : adaptToFixes(world, command, [...given]);
     if (adapted !== undefined) world = give(world, adapted, seq);

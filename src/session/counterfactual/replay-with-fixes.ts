@@ -163,6 +163,10 @@ export const listFaultOccurrences = ({ events }: World): readonly FaultOccurrenc
     type === 'fault.struck' ? [{ fault: data.fault, at, hit: data.hit }] : [],
   );
 
+/** Returns a replay's timers. A wrap-up can outlast the deadline, which then must not end the replay either. */
+export const withoutPassedDeadline = ({ queue }: World, end: World): World['queue'] =>
+  queue.filter(({ at, event }) => event.type !== 'DEADLINE' || at >= end.now);
+
 /** Pins an injected fault to its original target, even if a different node now hosts the EVS. */
 function pinInjectedFault({ events }: World, envelope: CommandLogEntry<Command>): CommandLogEntry<Command> {
   const { command, at } = envelope;
@@ -187,8 +191,8 @@ function replayUntil(
 ): World {
   const end = session.frame().world;
   const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
-  // Without objectives and a deadline, the replay also covers the original run's wrap-up.
-  const queue = start.queue.filter(({ event }) => event.type !== 'DEADLINE');
+  // Remove the objectives so that the replay cannot end before the original run did.
+  const queue = withoutPassedDeadline(start, end);
   const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
   const faults = listFaultOccurrences(end).map((one) =>
     pinsTargets ? one : { fault: one.fault, at: one.at },

@@ -16,7 +16,7 @@ import { type CommandLogEntry, ms } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { advanceWorld } from '../timeline.ts';
-import { findRedirectedFault, listFaultOccurrences } from './replay-with-fixes.ts';
+import { findRedirectedFault, listFaultOccurrences, withoutPassedDeadline } from './replay-with-fixes.ts';
 import type { WorkBudget } from './work-budget.ts';
 
 export type LogEntry = CommandLogEntry<Command>;
@@ -87,7 +87,8 @@ export function replayUntil(
   const lastSeq = session.log().slice(0, logLength).at(-1)?.seq ?? 0;
   const goal = { ...start.goal, objectives: [...start.goal.objectives, unreachable] };
   const tables = new CopyOnWriteTables();
-  let world = pinFaultsToOccurrences({ ...start, goal }, faults);
+  const queue = withoutPassedDeadline(start, session.frame().world);
+  let world = pinFaultsToOccurrences({ ...start, goal, queue }, faults);
   for (const entry of listAcceptedEntries(session)) {
     if (
       entry.at <= from ||

@@ -134,7 +134,7 @@ export class RunHistory {
     const recent = onset === 0 ? [] : states.slice(0, onset + 1).slice(-MAX_SUSPECTS);
     // What appears only with a later fault is that fault's doing.
     const { at: seenAt = 0 } = states[onset] ?? {};
-    const fault = this.end.world.events.findLast(
+    const fault = this.end.world.events.find(
       ({ type, at }) => type === 'fault.struck' && at <= seenAt && at > (recent.at(-1)?.action?.at ?? 0),
     );
     if (fault && !isTrue(this.worldAt(this.momentAt(fault.at - 1)), fact)) return [];

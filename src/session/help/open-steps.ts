@@ -24,6 +24,8 @@ export interface RunStep extends SolutionStep {
   readonly givenSeq?: number;
   /** Set if a cable must use the solution's own ports, although others usually serve as well. */
   readonly isStrict?: true;
+  /** Whether it is taken although its cause is fixed. */
+  readonly isForced?: boolean;
 }
 
 export const resolveStep = (world: World, { command, fault }: SolutionStep): Command =>
@@ -127,7 +129,8 @@ function findStageStart(world: World, steps: readonly RunStep[]): number {
 }
 
 /** Whether the cause that a step helps to fix is gone. */
-export const isSettled = (world: World, { cause }: RunStep): boolean =>
+export const isSettled = (world: World, { cause, isForced }: RunStep): boolean =>
+  !isForced &&
   cause !== undefined &&
   cause.fixed.length > 0 &&
   listUnfixedCauses(world).every(({ id }) => id !== cause.id);
@@ -193,6 +196,10 @@ export function listRoutes(world: World, steps: readonly RunStep[]): readonly (r
     dropWhile(corrected, isDone),
     dropWhile(unsettled, (step) => (step.expects === undefined ? !hasOtherValues(step) : isDone(step))),
     dropWhile(unsettled, isDone),
+    // A later objective can need a step for a cause that counts as fixed.
+    ...(unsettled.length < stage.length
+      ? [dropWhile(stage, isDone).map((step) => ({ ...step, isForced: true }))]
+      : []),
   ];
   const toKey = (route: readonly RunStep[]) => route.map((step) => steps.indexOf(step)).join();
   return [...new Map(routes.map((route) => [toKey(route), route])).values()];

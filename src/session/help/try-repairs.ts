@@ -74,10 +74,15 @@ export function listProblems({ world, session, budget }: Trial): readonly Proble
     damageKinds.filter((kind) => kind !== 'cableMoved'),
   );
   // Most cables are moved for a reason, and in a sandbox, the cabling is the user's choice.
-  const moved = isSandbox(world) ? [] : listDamage(world, ['cableMoved']);
+  const steps = matchSteps(session);
+  const isPlanned = (port: string) =>
+    steps.some(({ command }) => command.type === 'connectCable' && command.from === port);
+  const moved = isSandbox(world)
+    ? []
+    : listDamage(world, ['cableMoved']).filter((one) => !('subject' in one && isPlanned(one.subject)));
   // Users who are down should not wait for a technician if a button brings them back.
   const isUrgent = listNeglectedServices(world).length > 0;
-  const conflicts = listConflicts(world, matchSteps(session));
+  const conflicts = listConflicts(world, steps);
   return [
     ...(isUrgent ? [...listDamage(world, ['groupStopped']), ...damage, ...faults] : [...faults, ...damage]),
     ...conflicts,
