@@ -60,7 +60,11 @@ export function listAcceptedEntries(session: Session): readonly LogEntry[] {
 }
 
 function achievesAsMuch(replay: World, original: World): boolean {
-  const isMet = (id: string) => replay.goal.objectives.some((one) => one.id === id && one.metAt !== null);
+  // The end of a shift is recorded only by the deadline, which a replay lacks. Its users are compared below.
+  const isOver = ({ predicate }: Objective) =>
+    predicate.kind === 'shiftOver' && replay.now >= replay.goal.deadlineMs;
+  const isMet = (id: string) =>
+    replay.goal.objectives.some((one) => one.id === id && (one.metAt !== null || isOver(one)));
   const unfixed = listUnfixedRequiredCauseIds(original);
   return (
     original.goal.objectives.every(({ id, metAt }) => metAt === null || isMet(id)) &&
