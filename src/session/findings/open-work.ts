@@ -102,7 +102,7 @@ function toCandidate(
   };
 }
 
-/** Tells what became of a step in the run. Its text says what is lacking only if that is still so. */
+/** Classifies a step by the commands of the run. It is `open` only if its result is still missing. */
 function getStepState(run: RunHistory, way: WayOut, index: number) {
   const { world } = run.end;
   const { command, purpose } = way.getStep(index);
