@@ -1,5 +1,5 @@
-import { describeFinding, type FindingContext, joinFindingText } from '#content';
-import { listCauseComponents, serviceComponents } from '#domain/selectors';
+import { describeCause, describeFinding, type FindingContext, joinFindingText } from '#content';
+import { listCauseComponents } from '#domain/selectors';
 import { DAY_MS, toPlainText } from '#kernel';
 import { type Finding, fillRunPlaceholders, getLevelActivity, type Session } from '#session';
 import { formatElapsedTime, formatUserMinutes, translatePlain } from './report-text.ts';
@@ -24,12 +24,7 @@ function createContext(session: Session): FindingContext {
     nameObjective: (id) => fillRunPlaceholders(toPlainText(objectives?.[id]?.title ?? id), world),
     nameCause(id) {
       const cause = world.goal.incident?.causes.find((one) => one.id === id);
-      if (cause === undefined) return id;
-      const [component] = listCauseComponents(cause);
-      const kind = translatePlain(`incident:cause.${cause.kind}`, {});
-      const service = serviceComponents.find((one) => one === component);
-      const name = service ? translatePlain(`incident:service.${service}`, {}) : component;
-      return name === undefined ? kind : `${kind} (${name})`;
+      return cause ? describeCause(cause.kind, listCauseComponents(cause)[0], translatePlain) : id;
     },
   };
 }

@@ -6,6 +6,7 @@ export {
   toCanonicalAccountName,
   toCanonicalWindowsPath,
 } from './built-in-names.ts';
+export { describeCause, describeComponent } from './cause-name.ts';
 export { describeClue } from './clue-text.ts';
 export { formatClusterLogEntry, toCalendarDate } from './cluster-log-entry.ts';
 export { explainClusterLogLine } from './cluster-log-meaning.ts';

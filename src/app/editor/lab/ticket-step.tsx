@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { serviceComponents } from '#domain/selectors';
+import { describeComponent } from '#content';
+import { translate } from '#i18n';
 import { joinParagraphs, LevelTextField, splitParagraphs } from '../level-text-field.tsx';
 import { EditorSection } from '../section.tsx';
 import { useLevelDraft } from '../use-level-draft.ts';
@@ -8,10 +9,6 @@ import { useLevelDraft } from '../use-level-draft.ts';
 export function TicketStep() {
   const { t } = useTranslation(['lab', 'editor', 'incident']);
   const { state } = useLevelDraft();
-  const formatComponent = (name: string) => {
-    const service = serviceComponents.find((one) => one === name);
-    return service === undefined ? name : t(`incident:service.${service}`);
-  };
   return (
     <EditorSection id="ticket" title={t('ticket.title')} text={t('ticket.text')}>
       <LevelTextField label={t('editor:story.name')} path={['title']} read={({ title }) => title ?? ''} />
@@ -30,7 +27,7 @@ export function TicketStep() {
             <li key={id}>
               {t('ticket.cause', {
                 kinds: [kind, ...otherKinds].map((one) => t(`incident:cause.${one}`)).join(' / '),
-                components: components.map(formatComponent).join(' / '),
+                components: components.map((name) => describeComponent(name, translate)).join(' / '),
               })}
             </li>
           ))}

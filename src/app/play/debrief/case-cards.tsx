@@ -1,5 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import { describeClue, describeRemainingProblems, translateFor } from '#content';
+import {
+  describeCause,
+  describeClue,
+  describeComponent,
+  describeRemainingProblems,
+  translateFor,
+} from '#content';
 import {
   type IncidentCause,
   type LocatedClue,
@@ -22,7 +28,6 @@ import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatPartName } from '../rack-room/part-text.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
-import { formatComponentName } from '../room/incident/component-name.ts';
 import { formatEntryTime } from '../room/incident/entry-time.ts';
 import { EvidenceList } from '../room/incident/evidence-list.tsx';
 import type { CauseFinding } from './case-analysis.ts';
@@ -39,13 +44,11 @@ interface CaseProps {
  */
 export function formatCauseName(cause: IncidentCause): string {
   const [component] = listCauseComponents(cause);
-  const kind = translate(`incident:cause.${cause.kind}`, {});
-  if (component === undefined) return kind;
   const [part, ...otherParts] = cause.fixed.flatMap((condition) =>
     condition.kind === 'partsHealthy' && condition.name?.startsWith(`${component}/`) ? condition.name : [],
   );
   const isOnePart = part !== undefined && otherParts.length === 0;
-  return `${kind} (${isOnePart ? formatPartName(part) : formatComponentName(component)})`;
+  return describeCause(cause.kind, isOnePart ? formatPartName(part) : component, translate);
 }
 
 /** Explains what went wrong, starting with the root cause, and grades the trainee's diagnosis. */
@@ -163,7 +166,7 @@ function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagn
       <p>
         {t('debrief:diagnosis.yours', {
           cause: t(`incident:cause.${cause}`),
-          component: formatComponentName(component),
+          component: describeComponent(component, translate),
         })}{' '}
         <span className="case-tag" data-tone={toneByGrade[grade]}>
           {t(`incident:grade.${grade}`)}

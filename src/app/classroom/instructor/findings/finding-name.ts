@@ -1,5 +1,6 @@
 import type { ReportedFinding } from '#classroom';
 import {
+  describeCause,
   describeCommand,
   describeConstraint,
   describeFact,
@@ -9,17 +10,14 @@ import {
   type FindingContext,
 } from '#content';
 import { formatNumber, i18n, selectTranslation, t, translate } from '#i18n';
-import { formatComponentName } from '../../../play/room/incident/component-name.ts';
 import { USER_MS_PER_MINUTE } from '../../../shell/user-minutes.ts';
 import { formatElapsedTime } from '../dashboard/elapsed-time.ts';
 
 const nameObjective = ({ titles = {} }: ReportedFinding, id: string): string =>
   selectTranslation(titles, i18n.language) ?? id;
 
-function nameCause({ causeKind, component }: ReportedFinding, id: string): string {
-  const kind = causeKind === undefined ? id : t(`incident:cause.${causeKind}`);
-  return component === undefined ? kind : `${kind} (${formatComponentName(component)})`;
-}
+const nameCause = ({ causeKind, component }: ReportedFinding, id: string): string =>
+  causeKind === undefined ? id : describeCause(causeKind, component, translate);
 
 const getContext = (finding: ReportedFinding): FindingContext => ({
   translate,

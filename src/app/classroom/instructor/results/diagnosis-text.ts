@@ -1,7 +1,7 @@
 import type { AttemptResult } from '#classroom';
+import { describeComponent } from '#content';
 import type { Diagnosis } from '#domain';
-import { t } from '#i18n';
-import { formatComponentName } from '../../../play/room/incident/component-name.ts';
+import { t, translate } from '#i18n';
 
 type VerifiedResult = Pick<AttemptResult, 'row' | 'doubt' | 'ending'>;
 
@@ -13,7 +13,7 @@ export function formatDiagnosisGrade({ row, doubt, ending }: VerifiedResult): st
 }
 
 export const formatNamedCause = ({ component, cause }: Diagnosis): string =>
-  `${formatComponentName(component)}: ${t(`incident:cause.${cause}`)}`;
+  `${describeComponent(component, translate)}: ${t(`incident:cause.${cause}`)}`;
 
 /** Returns the grade, followed by the component and the root cause that the trainee named. */
 export function formatDiagnosis(result: VerifiedResult): string {

@@ -1,11 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { describeComponent } from '#content';
 import type { CauseKind, Diagnosis, World } from '#domain';
 import { isPossibleCause, listIncidentComponents } from '#domain/selectors';
+import { translate } from '#i18n';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { areaByCause } from './cause-areas.ts';
 import { listComponentCauses } from './component-causes.ts';
-import { formatComponentName } from './component-name.ts';
 
 export const readDiagnosis = (form: FormData): Diagnosis => ({
   component: String(form.get('component')),
@@ -52,7 +53,7 @@ export function DiagnosisFields(props: {
           placeholder,
           ...components.map(({ name, kind }) => ({
             id: name,
-            label: formatComponentName(name),
+            label: describeComponent(name, translate),
             group: t(`componentKind.${kind}`),
           })),
         ]}
