@@ -1,5 +1,5 @@
 import type { Command, FaultId, World } from '#domain';
-import { listClusterNodes, rows } from '#domain/selectors';
+import { listClusterNodes, memoizeByIdentity, rows } from '#domain/selectors';
 
 /** Placeholders for names that are unknown until a fault occurs. */
 const HIT = '{hit}';
@@ -11,20 +11,19 @@ const SURVIVOR = '{survivor}';
  * @param fault the fault that they refer to, which is the latest one by default
  */
 export function resolvePlaceholders(world: World, command: Command, fault?: FaultId): Command {
-  const text = JSON.stringify(command);
-  if (!text.includes(HIT) && !text.includes(SURVIVOR)) return command;
+  if (!hasUnresolvedPlaceholders(command)) return command;
   const hit = world.entities.fault[fault ?? findLatestFault(world) ?? 'fault:']?.hit ?? null;
   if (hit === null) return command;
   const survivor = listClusterNodes(world).find((node) => node.name !== hit)?.name ?? SURVIVOR;
   return JSON.parse(
-    text.replaceAll(HIT, escapeForJson(hit)).replaceAll(SURVIVOR, escapeForJson(survivor)),
+    JSON.stringify(command).replaceAll(HIT, escapeForJson(hit)).replaceAll(SURVIVOR, escapeForJson(survivor)),
   ) as Command;
 }
 
-export function hasUnresolvedPlaceholders(command: Command): boolean {
+export const hasUnresolvedPlaceholders = memoizeByIdentity((command: Command): boolean => {
   const text = JSON.stringify(command);
   return text.includes(HIT) || text.includes(SURVIVOR);
-}
+});
 
 export function findLatestFault(world: World): FaultId | undefined {
   let newest: { readonly at: number; readonly id: FaultId } | undefined;

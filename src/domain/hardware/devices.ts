@@ -1,4 +1,5 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
+import { memoizeByIdentity } from '../core/tables.ts';
 import type { Entities, World } from '../core/world.ts';
 import { getDerivedWiringState } from './wiring-graph.ts';
 import type { PortLinkState } from './wiring-types.ts';
@@ -55,9 +56,12 @@ export const withDeviceSwitchedOff = ({ entities }: World, device: Device): Pick
   device: { ...entities.device, [device.id]: { ...device, switchedOn: false } },
 });
 
+/** Keeps the variants of a device table, so that the wiring graph of each is built only once. */
+const getVariants = memoizeByIdentity((_: Entities['device']) => new Map<string, Entities['device']>());
+
 /** Returns the world as it would be if these devices were on, so that their data cabling can be judged. */
 export function withDevicesOn(world: World, ids: readonly DeviceId[]): World {
-  const { device, port, cable } = world.entities;
+  const { device, port } = world.entities;
   const off = ids
     .flatMap((id) => device[id] ?? [])
     .filter(({ id, needsStartup }) => needsStartup || !isDeviceOn(world, id));
@@ -67,11 +71,8 @@ export function withDevicesOn(world: World, ids: readonly DeviceId[]): World {
     const ports = one.ports.filter((id) => port[id]?.portKind !== 'inlet');
     return [one.id, { ...one, ports, switchedOn: true, broken: false }] as const;
   });
-  // The wiring graph is cached by cable table, so a copy keeps the graph of the real world in the cache.
-  const entities = {
-    ...world.entities,
-    device: { ...device, ...Object.fromEntries(on) },
-    cable: { ...cable },
-  };
-  return { ...world, entities };
+  const [variants, key] = [getVariants(device), off.map(({ id }) => id).join()];
+  const variant = variants.get(key) ?? { ...device, ...Object.fromEntries(on) };
+  variants.set(key, variant);
+  return { ...world, entities: { ...world.entities, device: variant } };
 }

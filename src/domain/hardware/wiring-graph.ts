@@ -1,4 +1,5 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
+import { memoizeByIdentity } from '../core/tables.ts';
 import { UnionFind } from '../core/union-find.ts';
 import type { Entities, World } from '../core/world.ts';
 import { findScsiBusProblems, type ScsiBusProblem } from './scsi-bus.ts';
@@ -27,15 +28,18 @@ export interface DerivedWiringState {
 }
 
 /** Caches the wiring graph until the device, port or cable table is replaced. */
-const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: DerivedWiringState }>();
+const graphCache = memoizeByIdentity(
+  (_: Entities['cable']) =>
+    new WeakMap<Entities['device'], Pick<HardwareTables, 'port'> & { readonly graph: DerivedWiringState }>(),
+);
 
 /** Returns the current power, link and segment state (L-60 to L-65). */
 export function getDerivedWiringState(world: World): DerivedWiringState {
   const { device, port, cable } = world.entities;
-  const cached = graphCache.get(cable);
-  if (cached?.device === device && cached.port === port) return cached.graph;
+  const cached = graphCache(cable).get(device);
+  if (cached?.port === port) return cached.graph;
   const graph = buildGraph({ device, port, cable });
-  graphCache.set(cable, { device, port, cable, graph });
+  graphCache(cable).set(device, { port, graph });
   return graph;
 }
 

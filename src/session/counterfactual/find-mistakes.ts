@@ -117,13 +117,13 @@ export class MistakeSearch {
     const avoidable = this.session.report().assessment?.downtime?.avoidable ?? [];
     if (sumLoss(avoidable) <= medalMargins.graceUserMs.gold) return mistakes;
     const all = [...mistakes];
+    const rowsByReplay = costly.map((replay) => ({ replay, rows: listDowntimeRows(replay.world) }));
     for (const { seq, userMs, isOverrun } of avoidable) {
       const entry = findLogEntry(this.session, seq) as LogEntry;
       const own = costly.filter(({ omitted }) => omitted.includes(entry));
-      const isDueToAnother = costly.some(
-        (one) =>
-          !own.includes(one) &&
-          directLoss(this.rows, entry) - directLoss(listDowntimeRows(one.world), entry) >= userMs / 2,
+      const isDueToAnother = rowsByReplay.some(
+        ({ replay, rows }) =>
+          !own.includes(replay) && directLoss(this.rows, entry) - directLoss(rows, entry) >= userMs / 2,
       );
       const index = all.findIndex(({ command }) => command === entry.command);
       // An outage that moves a group away from a later fault saves downtime by luck, which hides its cost.

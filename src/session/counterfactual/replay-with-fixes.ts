@@ -1,10 +1,8 @@
 import {
   type Command,
-  type FaultOccurrence,
   getRemedyCommands,
   hasWeakness,
   type PortId,
-  pinFaultsToOccurrences,
   pinFaultTarget,
   type World,
 } from '#domain';
@@ -21,6 +19,7 @@ import { worldToScriptTarget } from '../play-script.ts';
 import type { ScriptTarget } from '../script-runner.ts';
 import type { Session } from '../session-types.ts';
 import type { ExistingWeakness } from './counterfactual-types.ts';
+import { findRedirectedFault, startReplay } from './replay-start.ts';
 import { WorkBudget } from './work-budget.ts';
 
 /**
@@ -102,13 +101,15 @@ class WeaknessFixer {
     for (const weakness of this.pending) {
       if (weakness.since > this.target.world().now) continue;
       this.budget.spend('weaknessCheck');
-      if (hasWeakness(this.target.world(), weakness)) this.remedy(weakness);
-      if (!hasWeakness(this.target.world(), weakness))
+      const isFixed = () => !hasWeakness(this.target.world(), weakness);
+      if (isFixed() || (this.remedy(weakness) && isFixed()))
         this.pending = this.pending.filter((other) => other !== weakness);
     }
   }
 
-  private remedy(weakness: ExistingWeakness): void {
+  /** Returns whether it has issued a command. */
+  private remedy(weakness: ExistingWeakness): boolean {
+    const before = this.submitted.size;
     if (['singleFeed', 'singlePath'].includes(weakness.weakness)) this.budget.spend('cablingSearch');
     for (const command of getRemedyCommands(this.target.world(), weakness)) {
       const key = serializeCanonical(command);
@@ -120,6 +121,7 @@ class WeaknessFixer {
       }
       this.target.submit(command, 'script');
     }
+    return this.submitted.size > before;
   }
 }
 
@@ -157,16 +159,6 @@ export function replayLogWithFixes(
   fixer.passTo(until);
 }
 
-/** Returns the time and target of each fault that occurred. */
-export const listFaultOccurrences = ({ events }: World): readonly FaultOccurrence[] =>
-  events.flatMap(({ type, at, data }) =>
-    type === 'fault.struck' ? [{ fault: data.fault, at, hit: data.hit }] : [],
-  );
-
-/** Returns a replay's timers. A wrap-up can outlast the deadline, which then must not end the replay either. */
-export const withoutPassedDeadline = ({ queue }: World, end: World): World['queue'] =>
-  queue.filter(({ at, event }) => event.type !== 'DEADLINE' || at >= end.now);
-
 /** Pins an injected fault to its original target, even if a different node now hosts the EVS. */
 function pinInjectedFault({ events }: World, envelope: CommandLogEntry<Command>): CommandLogEntry<Command> {
   const { command, at } = envelope;
@@ -191,13 +183,7 @@ function replayUntil(
 ): World {
   const end = session.frame().world;
   const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
-  // Remove the objectives so that the replay cannot end before the original run did.
-  const queue = withoutPassedDeadline(start, end);
-  const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
-  const faults = listFaultOccurrences(end).map((one) =>
-    pinsTargets ? one : { fault: one.fault, at: one.at },
-  );
-  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal, queue }, faults), budget.visit);
+  const target = worldToScriptTarget(startReplay(start, end, [], pinsTargets), budget.visit);
   const log = session.log().map((envelope) => (pinsTargets ? pinInjectedFault(end, envelope) : envelope));
   replayLogWithFixes(target, log, toFix, until, budget);
   return target.world();
@@ -212,14 +198,6 @@ export const replayWithFixes = (
   toFix: readonly ExistingWeakness[],
   budget = new WorkBudget(),
 ): World => replayUntil(session, toFix, session.frame().world.now, true, budget);
-
-/** Returns the first fault that affected a different target in the replay than in the original run. */
-export function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {
-  const replayed = listFaultOccurrences(replay);
-  return listFaultOccurrences(original).find(({ fault, at, hit }) =>
-    replayed.some((other) => other.fault === fault && other.at === at && other.hit !== hit),
-  );
-}
 
 /**
  * Returns the downtime, in user-milliseconds, that a trainee who had fixed these weaknesses would have had. A fault

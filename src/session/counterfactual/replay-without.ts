@@ -1,11 +1,4 @@
-import {
-  type Command,
-  CopyOnWriteTables,
-  executeCommand,
-  type Objective,
-  pinFaultsToOccurrences,
-  type World,
-} from '#domain';
+import { type Command, CopyOnWriteTables, executeCommand, type Objective, type World } from '#domain';
 import {
   countAllAffectedUsers,
   hasLostMail,
@@ -16,7 +9,7 @@ import { type CommandLogEntry, ms } from '#kernel';
 import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { advanceWorld } from '../timeline.ts';
-import { findRedirectedFault, listFaultOccurrences, withoutPassedDeadline } from './replay-with-fixes.ts';
+import { findRedirectedFault, startReplay } from './replay-start.ts';
 import type { WorkBudget } from './work-budget.ts';
 
 export type LogEntry = CommandLogEntry<Command>;
@@ -60,11 +53,7 @@ export function listAcceptedEntries(session: Session): readonly LogEntry[] {
 }
 
 function achievesAsMuch(replay: World, original: World): boolean {
-  // The end of a shift is recorded only by the deadline, which a replay lacks. Its users are compared below.
-  const isOver = ({ predicate }: Objective) =>
-    predicate.kind === 'shiftOver' && replay.now >= replay.goal.deadlineMs;
-  const isMet = (id: string) =>
-    replay.goal.objectives.some((one) => one.id === id && (one.metAt !== null || isOver(one)));
+  const isMet = (id: string) => replay.goal.objectives.some((one) => one.id === id && one.metAt !== null);
   const unfixed = listUnfixedRequiredCauseIds(original);
   return (
     original.goal.objectives.every(({ id, metAt }) => metAt === null || isMet(id)) &&
@@ -85,14 +74,9 @@ export function replayUntil(
   const logStart = getWorldAtLogStart(session);
   const from = Math.min(...omitted.map(({ at }) => at)) - 1;
   const start = from < logStart.now ? logStart : session.worldAt(ms(from));
-  const faults = listFaultOccurrences(session.frame().world).map((one) =>
-    pinsTargets ? one : { fault: one.fault, at: one.at },
-  );
   const lastSeq = session.log().slice(0, logLength).at(-1)?.seq ?? 0;
-  const goal = { ...start.goal, objectives: [...start.goal.objectives, unreachable] };
   const tables = new CopyOnWriteTables();
-  const queue = withoutPassedDeadline(start, session.frame().world);
-  let world = pinFaultsToOccurrences({ ...start, goal, queue }, faults);
+  let world = startReplay(start, session.frame().world, [...start.goal.objectives, unreachable], pinsTargets);
   for (const entry of listAcceptedEntries(session)) {
     if (
       entry.at <= from ||

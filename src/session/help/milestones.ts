@@ -24,6 +24,6 @@ export const listMetObjectives = ({ goal }: World): readonly string[] =>
 /** Lists the open objectives of a world that lack something else, or nothing, in a later one. */
 export const listChangedObjectives = (world: World, later: World): readonly string[] =>
   world.goal.objectives.flatMap((one) => {
-    const [before, after] = [world, later].map((at) => listVisibleMissingParts(at, one));
-    return before?.length && isObjectiveUnlocked(world, one) && !hasSameValues(before, after) ? one.id : [];
+    const before = isObjectiveUnlocked(world, one) ? listVisibleMissingParts(world, one) : [];
+    return before.length > 0 && !hasSameValues(before, listVisibleMissingParts(later, one)) ? one.id : [];
   });
