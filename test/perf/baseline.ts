@@ -2,7 +2,8 @@ import { type Measurement, measureCpuMs, median } from './measure.ts';
 
 const ROUNDS = 5;
 const ROWS = 100;
-const UPDATES = 20_000;
+/** Makes a baseline about 110 ms on the machine on which the limits were set. */
+const UPDATES = 60_000;
 
 /** The median CPU time of a workload, and its ratio to the baseline. */
 export interface Cost {
@@ -12,7 +13,7 @@ export interface Cost {
 
 /**
  * Copies and scans an immutable table, as the engine does. It uses no product code, so a regression cannot slow it
- * down. If you change it, recalibrate every limit that is expressed in baselines.
+ * down. A new Node.js version can change its speed alone, so check `UPDATES` after an upgrade.
  */
 function baseline(): void {
   let table = Object.fromEntries(Array.from({ length: ROWS }, (_, id) => [`row:${id}`, { id, version: 0 }]));
