@@ -95,6 +95,39 @@ describe('a finding says only what a replay confirms (F6)', () => {
     expect(texts.join()).not.toMatch(/update.*NODE2/);
   });
 
+  it('joins a weakness that users felt with the open step that removes it, and counts the work as begun', () => {
+    const steps = [
+      [0, 'drainNode', 'NODE2'],
+      [60, 'installUpdate', 'NODE2'],
+      [300, 'restartComputer', 'NODE2'],
+      [900, 'installUpdate', 'NODE1'],
+      [1140, 'restartComputer', 'NODE1'],
+    ] as const;
+    const { findings, texts } = abandon(
+      play(
+        '70',
+        1,
+        steps.map(([at, type, node]): Step => [at, { type, node }]),
+      ),
+    );
+    expect(findings[0]?.id).toBe('unfinished.weakness.nodePaused');
+    expect(texts.filter((text) => text.includes('Resume NODE2'))).toHaveLength(1);
+  });
+
+  it.each([
+    ['logs-on-for-once', 'unfinished.objective.cluster'],
+    ['buys-the-wrong-edition', 'deadEnd.placeDevice'],
+  ])('blames a server that cannot work, but not a card for another valid design: %s', (blunder, id) => {
+    const level = getBuiltInLevel('09-from-the-catalogue');
+    const session = createSession({ level, seed: 1 });
+    runScript(
+      session,
+      level.blunders.find((one) => one.id === blunder)?.script ?? [],
+      level.setup.deadlineMs,
+    );
+    expect(abandon(session).findings.map((one) => one.id)).toEqual([id]);
+  });
+
   it('begins with the cause that keeps users from working', () => {
     expect(abandon(play('75', 1, [])).texts[0]).toMatch(/DNS server.* Users need this/);
   });

@@ -35,10 +35,11 @@ function listWiringFacts(world: World, name?: string): readonly Fact[] {
   });
 }
 
-/** Identifies a fact. Two cords on one source, or two cables on one path, are the weakness that they amount to. */
+/** Identifies a fact. Two cords on one source, or a server that is off, are the weakness that they amount to. */
 export function getFactKey(fact: Fact): string {
   if (fact.kind === 'wiring')
     return `${{ power: 'singleFeed', storage: 'singlePath', network: 'network' }[fact.cables]} ${fact.subject}`;
+  if (fact.kind === 'damage' && fact.damage === 'deviceOff') return `nodeOff ${fact.subject}`;
   if (fact.kind !== 'weakness') return serializeCanonical(fact);
   return fact.deviation ? serializeCanonical(fact.deviation) : `${fact.weakness} ${fact.subject}`;
 }

@@ -111,6 +111,8 @@ const repairsToo = (cause: Proven, other: Proven): boolean =>
   !other.action &&
   listAdvice([cause]).some(({ command }) => listKeys(other).includes(serializeCanonical(command)));
 
+const isOpenStep = ({ subject, action }: Proven): boolean => subject.kind === 'step' && !action;
+
 /** One action is one finding, and two actions never are (F7). */
 function merge(proven: readonly Proven[]): readonly (readonly Proven[])[] {
   const groups: Proven[][] = [];
@@ -127,6 +129,13 @@ function merge(proven: readonly Proven[]): readonly (readonly Proven[])[] {
       );
     if (group) group.push(one);
     else groups.push([one]);
+    // Its remedy can be an open step that the group's earlier candidates did not lead to.
+    const step = groups.findIndex(
+      (others) =>
+        others !== group &&
+        others.every((other) => isOpenStep(other) && listKeys(other).some((key) => keys.includes(key))),
+    );
+    if (group && step >= 0) group.push(...groups.splice(step, 1).flat());
   }
   const getOrder = (group: readonly Proven[]) =>
     Math.min(...group.map((one) => one.position ?? UNPLACED + proven.indexOf(one)));

@@ -189,14 +189,13 @@ function detectDeadEnd(run: RunHistory): readonly Candidate[] {
         isOpenWork: true,
       },
     ];
-  // Help knows only the reference solution, and other ones are no mistake.
-  if (
-    run.session.level.alternatives
-      ?.flatMap(({ script }) => script)
-      .some(({ command }) => isEquivalent(command, action.command)) &&
-    !run.isSolutionStep(action)
-  )
-    return [];
+  // Help knows only the reference solution. Another solution is no mistake, and a card can be exchanged at any time.
+  const isAlternative =
+    action.command.type === 'fitCard' ||
+    run.session.level.alternatives?.some(({ script }) =>
+      script.some(({ command }) => isEquivalent(command, action.command)),
+    );
+  if (isAlternative && !run.isSolutionStep(action)) return [];
   const deadEnd = { rank: 'obstacle', action } as const;
   return [
     { ...deadEnd, subject: { kind: 'deadEnd', task }, needs: [advice] },

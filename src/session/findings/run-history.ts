@@ -2,9 +2,9 @@ import type { Assessment, World } from '#domain';
 import { ms } from '#kernel';
 import type { LogEntry, Moment } from '../counterfactual/replay-without.ts';
 import { isRepairCall, listOwnActions } from '../counterfactual/suspect-actions.ts';
-import { isEquivalent } from '../guides/guides.ts';
+import { isEquivalent, isSameAction } from '../guides/guides.ts';
 import { canPlanHelp } from '../help/availability.ts';
-import { listMetObjectives } from '../help/milestones.ts';
+import { findMetTime, listMetObjectives } from '../help/milestones.ts';
 import { matchSteps, type RunStep, resolveStep } from '../help/open-steps.ts';
 import { traceSolution } from '../help/solution-trace.ts';
 import { getWorldAtLogStart } from '../initial-world.ts';
@@ -39,7 +39,7 @@ export class RunHistory {
   /** The solution's steps, with the trainee's commands for them. */
   readonly steps: readonly RunStep[];
   readonly isWon: boolean;
-  /** Whether the trainee has acted since the latest objective was met (F7). */
+  /** Whether the trainee has acted since the latest objective was met, or has taken a step for an open one (F7). */
   readonly hasBegunObjective: boolean;
 
   constructor(session: Session) {
@@ -63,7 +63,11 @@ export class RunHistory {
     this.steps = canPlanHelp(session) ? matchSteps(session) : [];
     this.isWon = session.report().outcome === 'won';
     const countMet = (state?: State) => state && listMetObjectives(state.world).length;
-    this.hasBegunObjective = countMet(earlier.at(-1)) === countMet(this.end);
+    const open = this.steps.filter(({ objective }) => objective && findMetTime(world, objective) === null);
+    const isForOpenStep = ({ seq, command }: LogEntry) =>
+      !this.steps.some((step) => step.givenSeq === seq && !open.includes(step)) &&
+      open.some((step) => isSameAction(resolveStep(world, step), command));
+    this.hasBegunObjective = countMet(earlier.at(-1)) === countMet(this.end) || actions.some(isForOpenStep);
   }
 
   findEntry(seq: number | undefined): LogEntry | undefined {

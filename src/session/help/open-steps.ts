@@ -24,8 +24,6 @@ export interface RunStep extends SolutionStep {
   readonly givenSeq?: number;
   /** Set if a cable must use the solution's own ports, although others usually serve as well. */
   readonly isStrict?: true;
-  /** Whether it is taken although its cause is fixed. */
-  readonly isForced?: boolean;
 }
 
 export const resolveStep = (world: World, { command, fault }: SolutionStep): Command =>
@@ -129,8 +127,7 @@ function findStageStart(world: World, steps: readonly RunStep[]): number {
 }
 
 /** Whether the cause that a step helps to fix is gone. */
-export const isSettled = (world: World, { cause, isForced }: RunStep): boolean =>
-  !isForced &&
+export const isSettled = (world: World, { cause }: RunStep): boolean =>
   cause !== undefined &&
   cause.fixed.length > 0 &&
   listUnfixedCauses(world).every(({ id }) => id !== cause.id);
@@ -175,7 +172,8 @@ export const holdsUp = ({ cause }: SolutionStep, later: SolutionStep): boolean =
  * 1. Trust that the trainee's commands did what the solution's do.
  * 2. Also make up for earlier stages, and repeat the commands that had other values.
  * 3. Repeat everything from the first doubtful step.
- * 4. Repeat the whole stage.
+ * 4. Repeat the stage, except for the causes that are fixed.
+ * 5. Repeat the stage as if nothing had been done, because a later objective can need a step for a fixed cause.
  */
 export function listRoutes(world: World, steps: readonly RunStep[]): readonly (readonly RunStep[])[] {
   const stage = steps.slice(findStageStart(world, steps));
@@ -196,11 +194,8 @@ export function listRoutes(world: World, steps: readonly RunStep[]): readonly (r
     dropWhile(corrected, isDone),
     dropWhile(unsettled, (step) => (step.expects === undefined ? !hasOtherValues(step) : isDone(step))),
     dropWhile(unsettled, isDone),
-    // A later objective can need a step for a cause that counts as fixed.
-    ...(unsettled.length < stage.length
-      ? [dropWhile(stage, isDone).map((step) => ({ ...step, isForced: true }))]
-      : []),
-  ];
+    unsettled.length < stage.length && dropWhile(stage, isDone).map(({ given: _, ...step }) => step),
+  ].filter((route) => route !== false);
   const toKey = (route: readonly RunStep[]) => route.map((step) => steps.indexOf(step)).join();
   return [...new Map(routes.map((route) => [toKey(route), route])).values()];
 }
