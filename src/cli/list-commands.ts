@@ -1,4 +1,4 @@
-import { commandNameKey } from '#content';
+import { commandNameKey, describeCommandPlace } from '#content';
 import { translateEnglish } from '#courseware/translate';
 import { type CommandType, commandSpecs } from '#domain';
 import { listSchemaFields } from '#levels';
@@ -11,7 +11,7 @@ export function listCommandDescriptions() {
     return {
       type,
       title: translateEnglish(commandNameKey(type), {}),
-      place: spec.place,
+      place: describeCommandPlace({ type }, translateEnglish),
       prompt: spec.prompt ?? null,
       fields: listSchemaFields(spec.schema()),
     };

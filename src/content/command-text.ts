@@ -10,7 +10,10 @@ import { localizeEnumValue, localizeParams } from './values.ts';
 type PhraseKey = TranslationKeyOf<'commands', 'do'> & TranslationKeyOf<'commands', 'did'>;
 type Values = Record<string, string | number>;
 
-const complete: AssertTranslated<CommandType, TranslationKeyOf<'commands', 'command'> & PhraseKey> &
+const complete: AssertTranslated<
+  CommandType,
+  TranslationKeyOf<'commands', 'command'> & TranslationKeyOf<'commands', 'place'> & PhraseKey
+> &
   AssertTranslated<`${TaskKey}.goal`, TranslationKeyOf<'coach', 'task'>> = true;
 
 /** Returns the translation key for a command's name, which has no values. */
@@ -151,6 +154,10 @@ function toPhrase(form: 'do' | 'did', command: Command, translate: Translate): s
 /** Describes a command as an instruction, as in "Move EVS1 to NODE2". */
 export const describeCommand = (command: Command, translate: Translate): string =>
   toPhrase('do', command, translate);
+
+/** Returns the console and menu path of a command, as in "Cluster Administrator ▸ group ▸ Move Group". */
+export const describeCommandPlace = ({ type }: Pick<Command, 'type'>, translate: Translate): string =>
+  translate(`commands:place.${type}`, {});
 
 /** Describes a command as the rest of a sentence that begins with "You", as in "moved EVS1 to NODE2". */
 export const describeDeed = (command: Command, translate: Translate): string =>

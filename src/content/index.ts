@@ -19,6 +19,7 @@ export {
   capitalize,
   commandNameKey,
   describeCommand,
+  describeCommandPlace,
   describeDeed,
   describeStep,
   describeTaskPart,

@@ -114,9 +114,9 @@ export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { findFolderLine } from './guides/exchange-guides.ts';
 export type { CommandPlace } from './guides/guide.ts';
 export {
-  findPowerShellStep,
+  type CommandLines,
+  findCommandLines,
   getUsualPlace,
-  listPromptLines,
   needsDirectory,
   type Task,
   type TaskKey,

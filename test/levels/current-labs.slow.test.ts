@@ -8,9 +8,9 @@ import {
   type Advice,
   createObjectiveTracker,
   createSession,
+  findCommandLines,
   findMistakes,
   findNeedlessChanges,
-  findPowerShellStep,
   getNextStep,
   type HelpPlan,
   runScript,
@@ -59,8 +59,8 @@ function followCoach(session: Session): void {
     const { step, plan }: Advice = getNextStep(session, { previous });
     previous = plan;
     if (step.kind === 'act') {
-      const typed = findPowerShellStep(session.frame().world, step.command);
-      playTyped(session, [typed === null ? step.command : `${typed.node}> ${typed.line}`]);
+      const typed = findCommandLines(session.frame().world, step.command);
+      playTyped(session, typed?.lines.map((line) => `${typed.node}> ${line}`) ?? [step.command]);
     }
     playTyped(session, [0.5]);
   }

@@ -41,8 +41,6 @@ export interface CommandSpec<C extends BaseCommand> {
    * level does not need it.
    */
   readonly schema: () => z.ZodMiniObject<FieldSchemas<C>>;
-  /** The console and menu path in the real product, shown by `sim commands` and in the docs. */
-  readonly place: string;
   /** The only generation of Windows that has the command. Absent if all do. */
   readonly generation?: Generation;
   /** The actors that may issue the command. If absent, anyone can, including the trainee. */

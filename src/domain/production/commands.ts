@@ -29,7 +29,6 @@ const getOffer = (world: World, item: string) => assertDefined(findOffer(world, 
 const startQuarter: CommandSpec<{ readonly type: 'startQuarter' }> = {
   type: 'startQuarter',
   schema: () => z.strictObject({}),
-  place: 'Quarterly review ▸ Start the quarter',
   query: (world) => runChecks([() => checkInReview(world)]),
   execute: closeReview,
 };
@@ -38,7 +37,6 @@ const startQuarter: CommandSpec<{ readonly type: 'startQuarter' }> = {
 const relaxYear: CommandSpec<{ readonly type: 'relaxYear' }> = {
   type: 'relaxYear',
   schema: () => z.strictObject({}),
-  place: 'Quarterly review ▸ Switch to relaxed mode',
   query: (world) => runChecks([() => checkIsYear(world)]),
   execute: (tx) => updateYear(tx, () => ({ isRelaxed: true })),
 };
@@ -47,7 +45,6 @@ const relaxYear: CommandSpec<{ readonly type: 'relaxYear' }> = {
 const markYear: CommandSpec<{ readonly type: 'markYear'; readonly mark: YearMark }> = {
   type: 'markYear',
   schema: () => z.strictObject({ mark: z.enum(yearMarks) }),
-  place: 'A year in production ▸ Seed or Retry',
   query: (world) => runChecks([() => checkIsYear(world)]),
   execute: (tx, { mark }) => updateYear(tx, ({ marks = [] }) => ({ marks: [...new Set([...marks, mark])] })),
 };
@@ -56,7 +53,6 @@ const markYear: CommandSpec<{ readonly type: 'markYear'; readonly mark: YearMark
 const endYear: CommandSpec<{ readonly type: 'endYear' }> = {
   type: 'endYear',
   schema: () => z.strictObject({}),
-  place: 'This quarter ▸ End the year',
   query: (world) =>
     runChecks([
       () => checkIsYear(world),
@@ -72,7 +68,6 @@ const endYear: CommandSpec<{ readonly type: 'endYear' }> = {
 const buyItem: CommandSpec<{ readonly type: 'buyItem'; readonly item: string }> = {
   type: 'buyItem',
   schema: () => z.strictObject({ item: identifier() }),
-  place: 'Quarterly review ▸ Buy',
   query: (world, { item }) =>
     runChecks([
       () => checkOffer(world, item),
@@ -90,7 +85,6 @@ const buyItem: CommandSpec<{ readonly type: 'buyItem'; readonly item: string }> 
 const returnItem: CommandSpec<{ readonly type: 'returnItem'; readonly item: string }> = {
   type: 'returnItem',
   schema: () => z.strictObject({ item: identifier() }),
-  place: 'Quarterly review ▸ Return',
   query: (world, { item }) =>
     runChecks([
       () => checkOffer(world, item),
@@ -117,7 +111,6 @@ const diagnoseIncident: CommandSpec<DiagnoseIncident> = {
   type: 'diagnoseIncident',
   schema: () =>
     z.strictObject({ incident: identifier(), component: identifier(), cause: z.enum(causeKinds) }),
-  place: 'This quarter ▸ Report the cause',
   query: (world, { incident }) =>
     runChecks([
       () => checkIsYear(world),
@@ -137,7 +130,6 @@ const diagnoseIncident: CommandSpec<DiagnoseIncident> = {
 const callConsultant: CommandSpec<{ readonly type: 'callConsultant' }> = {
   type: 'callConsultant',
   schema: () => z.strictObject({}),
-  place: 'This quarter ▸ Call a consultant',
   query: (world) => runChecks([() => checkIsYear(world)]),
   execute(tx) {
     const open = listYearIncidents(tx.world).flatMap(({ id, isOpen }) => (isOpen ? id : []));

@@ -48,7 +48,6 @@ const toStep = <T extends DelegatedStep['command']>(command: T, waitMs = 0): Del
 export const delegateChange: CommandSpec<{ readonly type: 'delegateChange' }> = {
   type: 'delegateChange',
   schema: () => z.strictObject({}),
-  place: 'This quarter ▸ Ask a colleague',
   query: (world) => runChecks([() => rejectIf(findDelegableNode(world) === undefined, 'year.notDelegable')]),
   execute(tx) {
     const { world } = tx;

@@ -59,7 +59,6 @@ export const answerProposal: CommandSpec<AnswerProposal> = {
       approve: z.boolean(),
       inWindow: z.optional(z.literal(true)),
     }),
-  place: 'Sidebar ▸ Approve or Refuse',
   query: (world, { proposal, approve, inWindow }) =>
     runChecks([
       () => rejectIf(!isOpen(world, proposal), 'colleague.proposalClosed'),

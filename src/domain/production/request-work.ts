@@ -148,7 +148,6 @@ export function settleRequests(tx: Tx): void {
 export const rollBackChange: CommandSpec<{ readonly type: 'rollBackChange'; readonly proposal: string }> = {
   type: 'rollBackChange',
   schema: () => z.strictObject({ proposal: z.string().check(z.minLength(1), z.maxLength(100)) }),
-  place: 'This quarter ▸ Roll back',
   query: (world, { proposal }) =>
     runChecks([
       () => rejectIf(findRequest(world, proposal)?.request.progress !== 'failed', 'year.noRollback'),

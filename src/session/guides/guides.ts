@@ -84,16 +84,22 @@ export function toTask(world: World, command: Command): Task {
   return { command, key, values: { ...values?.(command, world), ...(settings && { settings }) } };
 }
 
-/** Lists the lines that issue a command at a command prompt, in order. The list is empty if there are none. */
-export const listPromptLines = (world: World, command: Command): readonly string[] =>
-  getGuide(command).lines?.(command, world) ?? [];
+/** The lines that issue a command, in order, and the server on which to type them. */
+export interface CommandLines {
+  readonly shell: 'cmd' | 'powershell';
+  readonly node: string;
+  readonly lines: readonly string[];
+}
 
-/** Returns the line for a command and the server to type it on, or null if there is none or no PowerShell. */
-export function findPowerShellStep(world: World, command: Command) {
-  if (getGenerationRules(world).shell !== 'powershell') return null;
-  const { powerShell, runsOnMember } = getGuide(command);
-  const line = powerShell === 'lines' ? listPromptLines(world, command).join('; ') : powerShell?.(command);
+/** Returns null if no command line does the whole command. `world` is the state just before the command. */
+export function findCommandLines(world: World, command: Command): CommandLines | null {
+  const shell = getGenerationRules(world).shell === 'powershell' ? 'powershell' : 'cmd';
+  const guide = getGuide(command);
+  const lines =
+    shell === 'cmd' || guide.powerShell === 'lines'
+      ? (guide.lines?.(command, world) ?? [])
+      : [guide.powerShell?.(command) || []].flat();
   const own = findOwnNode(world, command);
-  const node = runsOnMember ? findAdminNode(world, own) : own;
-  return line && node ? { node, line } : null;
+  const node = guide.runsOnMember ? findAdminNode(world, own) : own;
+  return lines.length > 0 && node !== '' ? { shell, node, lines } : null;
 }

@@ -4,7 +4,7 @@ import { initI18n, loadTranslations, setLanguage, t } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
 import { type ConsoleId, consoleIds } from '#levels';
 import { initialShellState, planCommandLine, untranslatedFormatter } from '#prompt';
-import { createSession, findPowerShellStep, getLevelActivity, listPromptLines } from '#session';
+import { createSession, findCommandLines, getLevelActivity } from '#session';
 import { startMenuFolderByConsole } from '../../../src/app/play/coach/console-path-model.ts';
 import { findConsolePath } from '../../../src/app/play/coach/console-paths.ts';
 import { describeDirections, describeTask } from '../../../src/app/play/coach/directions.ts';
@@ -274,25 +274,26 @@ describe('directions', () => {
 });
 
 describe('the line to type', () => {
+  const listLines = (world: World, command: Command) => findCommandLines(world, command)?.lines ?? [];
+
   it.each([
     ...typedRepairs.map((command) => [EXCHANGE, command] as const),
     ...webRepairs.map((command) => [WEB, command] as const),
   ])('at a command prompt in %s issues %j', (id, command) => {
-    const [line = ''] = listPromptLines(getWorld(id), command);
+    const [line = ''] = listLines(getWorld(id), command);
     expect(planLine(getWorld(id), id === WEB ? 'WEB1' : node, line), line).toMatchObject([command]);
   });
 
   it.each(powerShellRepairs)('in PowerShell issues %j', (command) => {
-    const step = findPowerShellStep(getWorld(POWERSHELL), command);
-    expect(planLine(getWorld(POWERSHELL), step?.node ?? '', step?.line ?? ''), step?.line).toMatchObject([
+    const step = findCommandLines(getWorld(POWERSHELL), command);
+    expect(planLine(getWorld(POWERSHELL), step?.node ?? '', step?.lines.join('; ') ?? '')).toMatchObject([
       command,
     ]);
   });
 
   it('in PowerShell starts a group, and changes several settings', () => {
     const session = startVariant(POWERSHELL);
-    const type = (command: Command) =>
-      playTyped(session, [findPowerShellStep(session.frame().world, command)?.line ?? '']);
+    const type = (command: Command) => playTyped(session, listLines(session.frame().world, command));
     type({ type: 'offlineGroup', group: 'FS1' });
     expect(type({ type: 'onlineGroup', group: 'FS1' })).toMatch(/FS1.*Online/);
     type({ type: 'setMembershipSettings', quarantineThreshold: 5, quarantineDurationSeconds: 60 });
@@ -306,14 +307,14 @@ describe('the line to type', () => {
     const command = { type: 'controlNlbPort', node: 'WEB1', action: 'enable', port: 'all' } as const;
     session.submit({ ...command, action: 'disable' });
     const { world } = session.frame();
-    expect(planLine(world, 'WEB1', listPromptLines(world, command).join())).toEqual([command]);
+    expect(planLine(world, 'WEB1', listLines(world, command).join())).toEqual([command]);
   });
 
   it('deletes the ForceQuorum value', () => {
     const session = startVariant(EXCHANGE);
     playTyped(session, [`reg add ${deleteForceQuorum.key} /v ForceQuorum /d NODE1`]);
     const { world } = session.frame();
-    expect(planLine(world, node, listPromptLines(world, deleteForceQuorum).join())).toMatchObject([
+    expect(planLine(world, node, listLines(world, deleteForceQuorum).join())).toMatchObject([
       { type: 'deleteRegistryValue', name: 'ForceQuorum' },
     ]);
   });

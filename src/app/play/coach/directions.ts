@@ -3,11 +3,11 @@ import { describeCommand, describeTaskPart } from '#content';
 import type { Command, World } from '#domain';
 import { t, translate } from '#i18n';
 import {
+  type CommandLines,
   type CommandPlace,
   findCommandDevice,
+  findCommandLines,
   findFolderLine,
-  findPowerShellStep,
-  listPromptLines,
   toTask,
 } from '#session';
 import type { ConsolePath } from './console-path-model.ts';
@@ -78,13 +78,16 @@ function describeLine(line: string, index: number): string {
   return line.startsWith('adrestore') ? `${sentence} ${t('coach:prompt.confirm')}` : sentence;
 }
 
+export const describePowerShellLines = ({ node, lines }: CommandLines): string =>
+  t('coach:runLine', { node, line: lines.join('; ') });
+
 /** Returns null if the level offers no way to issue a command, or if Help does not propose it for any built-in level. */
 export function describeDirections(world: World, command: Command, tools?: Tools): Directions | null {
   const place = findPlace(world, command, tools);
   if (place === null) return null;
-  const step = findPowerShellStep(world, command);
-  if (place === 'powershell') return step && { how: t('coach:runLine', step), values: [] };
-  const lines = place === 'command-prompt' ? listPromptLines(world, command) : [];
+  const typed = findCommandLines(world, command);
+  if (place === 'powershell') return typed && { how: describePowerShellLines(typed), values: [] };
+  const lines = place === 'command-prompt' ? (typed?.lines ?? []) : [];
   if (lines.length > 0)
     return { how: withOpening(world, command, place, lines.map(describeLine).join(' ')), values: [] };
   const path = findConsolePath(world, command);

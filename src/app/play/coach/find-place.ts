@@ -6,12 +6,11 @@ import {
   type CommandPlace,
   findAdminNode,
   findCommandDevice,
+  findCommandLines,
   findOwnNode,
-  findPowerShellStep,
   getUsualPlace,
   listActiveMembers,
   listDirectoryClients,
-  listPromptLines,
   needsDirectory,
 } from '#session';
 import { startMenuFolderByConsole } from './console-path-model.ts';
@@ -32,13 +31,14 @@ const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
 
 /** Returns where to issue a command, or null if the level offers no way to issue it. */
 export function findPlace(world: World, command: Command, tools?: Tools): CommandPlace | null {
-  if (findPowerShellStep(world, command) !== null) return 'powershell';
+  const shell = findCommandLines(world, command)?.shell;
+  if (shell === 'powershell') return 'powershell';
   if (command.type === 'callTechnician' && findTechnicianCallOption(world, command) === undefined)
     return null;
   const usual = getUsualPlace(command);
   if (usual === null || !isConsole(usual)) return usual;
   if (getGenerationRules(world).isServerCore) return usual === 'powershell' ? usual : null;
-  const hasLines = isOffered(world, 'command-prompt', tools) && listPromptLines(world, command).length > 0;
+  const hasLines = isOffered(world, 'command-prompt', tools) && shell !== undefined;
   // Cluster Administrator can connect only to a running cluster.
   const cannotConnect = usual === 'cluster-administrator' && listActiveMembers(world).length === 0;
   if (isOffered(world, usual, tools) && !(cannotConnect && hasLines)) return usual;
@@ -48,7 +48,8 @@ export function findPlace(world: World, command: Command, tools?: Tools): Comman
 /** Returns the server on which to open a console for a command. */
 export function findConsoleNode(world: World, command: Command, id: ConsoleId): string {
   if (id === 'cluster-administrator' && command.type !== 'createCluster') return findAdminNode(world);
-  const node = findPowerShellStep(world, command)?.node ?? findOwnNode(world, command);
+  const typed = id === 'powershell' || id === 'command-prompt' ? findCommandLines(world, command) : null;
+  const node = typed?.node ?? findOwnNode(world, command);
   const clients = needsDirectory(command) ? listDirectoryClients(world) : [];
   return clients.includes(node) ? node : (clients[0] ?? node);
 }

@@ -1,6 +1,6 @@
 import type { Command, World } from '#domain';
 import { t } from '#i18n';
-import { findPowerShellStep } from '#session';
+import { findCommandLines } from '#session';
 import { elementBounds, isElementInteractive } from '../messages/page-geometry.ts';
 import type { ConsolePath } from './console-path-model.ts';
 import { findConsolePath } from './console-paths.ts';
@@ -11,6 +11,7 @@ import {
   summarizeLaunch,
   summarizeMenu,
 } from './console-summary.ts';
+import { describePowerShellLines } from './directions.ts';
 import {
   elementText,
   findElementByName,
@@ -53,9 +54,9 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
 
 /** Points at the PowerShell command line for a command, or at the control that opens that server's screen. */
 export function pointAtShell(world: World, command: Command): Guidance | null {
-  const step = findPowerShellStep(world, command);
-  if (step === null) return null;
-  const what = t('coach:runLine', { ...step });
+  const step = findCommandLines(world, command);
+  if (step?.shell !== 'powershell') return null;
+  const what = describePowerShellLines(step);
   const input = findUsableElement(`.powershell[data-node="${CSS.escape(step.node)}"] input`);
   if (input !== null) return { what, boxes: [elementBounds(input)], element: input };
   return { ...(pointAtScreen(step.node) ?? textGuidance(what)), what };

@@ -19,7 +19,6 @@ export interface AddNlbHost extends NlbHostFields {
 export const addNlbHost: CommandSpec<AddNlbHost> = {
   type: 'addNlbHost',
   schema: () => z.strictObject(nlbHostSchemaFields),
-  place: 'Network Load Balancing Manager ▸ cluster ▸ Add Host To Cluster',
   query: (world, command) =>
     runChecks([
       () => rejectIf(world.nlb === undefined, 'nlb.none'),

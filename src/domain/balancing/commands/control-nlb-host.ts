@@ -25,7 +25,6 @@ const stateAfterAction: Readonly<Record<NlbHostAction, NlbHostState>> = {
 export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   type: 'controlNlbHost',
   schema: () => z.strictObject({ node: z.string(), action: z.enum(nlbHostActions) }),
-  place: 'Network Load Balancing Manager ▸ host ▸ Control Host',
   prompt: 'nlb start|stop|drainstop|suspend|resume',
   query(world, { node, action }) {
     const state = findNlbHostState(world, node);

@@ -44,7 +44,6 @@ export const controlNlbPort: CommandSpec<ControlNlbPort> = {
       action: z.enum(nlbPortActions),
       port: z.union([z.int(), z.literal('all')]),
     }),
-  place: 'Network Load Balancing Manager ▸ host ▸ Control Ports',
   prompt: 'nlb enable|disable|drain',
   query: (world, { node, action, port }) =>
     runChecks([

@@ -41,7 +41,6 @@ export const createNlbCluster: CommandSpec<CreateNlbCluster> = {
       rules: portRulesSchema,
       ...nlbHostSchemaFields,
     }),
-  place: 'Network Load Balancing Manager ▸ Cluster ▸ New',
   query: (world, command) =>
     runChecks([
       () => rejectIf(world.nlb !== undefined, 'nlb.exists', { nlb: world.nlb?.name ?? '' }),

@@ -12,7 +12,6 @@ export interface DeleteNlbCluster {
 export const deleteNlbCluster: CommandSpec<DeleteNlbCluster> = {
   type: 'deleteNlbCluster',
   schema: () => z.strictObject({}),
-  place: 'Network Load Balancing Manager ▸ Cluster ▸ Delete',
   query: (world) => runChecks([() => rejectIf(world.nlb === undefined, 'nlb.none')]),
   execute(tx) {
     for (const { node } of getNlbCluster(tx.world).hosts)

@@ -13,7 +13,6 @@ export interface DeleteNlbHost {
 export const deleteNlbHost: CommandSpec<DeleteNlbHost> = {
   type: 'deleteNlbHost',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Network Load Balancing Manager ▸ host ▸ Delete Host',
   query: (world, { node }) =>
     runChecks([() => rejectIf(world.nlb === undefined, 'nlb.none'), () => checkNlbHostExists(world, node)]),
   execute(tx, { node }) {

@@ -19,7 +19,6 @@ export interface SetNlbMode {
 export const setNlbMode: CommandSpec<SetNlbMode> = {
   type: 'setNlbMode',
   schema: () => z.strictObject({ mode: z.enum(['unicast', 'multicast', 'igmp']) }),
-  place: 'Network Load Balancing Manager ▸ Cluster Properties ▸ Cluster Parameters',
   query(world, { mode }) {
     const result = checkNlbExists(world);
     if (!result.ok || world.nlb?.mode === mode) return result;
@@ -42,7 +41,6 @@ export interface PlugNlbHosts {
 export const plugNlbHosts: CommandSpec<PlugNlbHosts> = {
   type: 'plugNlbHosts',
   schema: () => z.strictObject({ into: z.enum(nlbPlugs) }),
-  place: 'Switch and Router ▸ NLB ports',
   query: checkNlbExists,
   execute(tx, { into }) {
     const { name } = getNlbCluster(tx.world);
@@ -63,7 +61,6 @@ export interface ChangeRouterArp {
 export const changeRouterArp: CommandSpec<ChangeRouterArp> = {
   type: 'changeRouterArp',
   schema: () => z.strictObject({ action: z.enum(['addStaticArp', 'clearArp']) }),
-  place: 'Switch and Router ▸ ARP table',
   query: checkNlbExists,
   execute(tx, { action }) {
     expireArpCache(tx, { type: 'EXPIRE', from: 'outside' });

@@ -15,7 +15,6 @@ export interface SetNlbAddresses {
 export const setNlbAddresses: CommandSpec<SetNlbAddresses> = {
   type: 'setNlbAddresses',
   schema: () => z.strictObject({ moreAddresses: additionalAddressesSchema() }),
-  place: 'Network Load Balancing Manager ▸ Cluster Properties ▸ Cluster IP Addresses',
   query: (world, { moreAddresses }) =>
     runChecks([
       () => rejectIf(world.nlb === undefined, 'nlb.none'),

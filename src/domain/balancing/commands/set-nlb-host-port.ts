@@ -42,7 +42,6 @@ export const setNlbHostPort: CommandSpec<SetNlbHostPort> = {
       load: z.optional(z.nullable(z.int())),
       handlingPriority: z.optional(z.int()),
     }),
-  place: 'Network Load Balancing Manager ▸ host ▸ Host Properties ▸ Port Rules',
   query: (world, { node, port, load, handlingPriority }) =>
     runChecks([
       () => rejectIf(world.nlb === undefined, 'nlb.none'),

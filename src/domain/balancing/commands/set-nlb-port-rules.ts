@@ -42,7 +42,6 @@ function withClusterRules({ rules: _own, ports, ...host }: NlbHost, rules: reado
 export const setNlbPortRules: CommandSpec<SetNlbPortRules> = {
   type: 'setNlbPortRules',
   schema: () => z.strictObject({ rules: portRulesSchema, node: z.optional(z.string()) }),
-  place: 'Network Load Balancing Manager ▸ cluster ▸ Cluster Properties ▸ Port Rules',
   query: (world, { rules, node }) =>
     runChecks([
       () => rejectIf(world.nlb === undefined, 'nlb.none'),

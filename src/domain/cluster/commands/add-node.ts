@@ -121,7 +121,6 @@ export const addNode: CommandSpec<AddNode> = {
       password: z.string(),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Add nodes to cluster',
   prompt: 'cluster /addnodes:<node> /pass:<password>',
   query(world, command) {
     const result = checkNoRunningJob(world, command.node) ?? validateAddNode(world, command);

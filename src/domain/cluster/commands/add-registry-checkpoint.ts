@@ -19,7 +19,6 @@ export const addRegistryCheckpoint: CommandSpec<AddRegistryCheckpoint> = {
   type: 'addRegistryCheckpoint',
   writesDatabase: true,
   schema: () => z.strictObject({ resource: z.string(), key: z.string() }),
-  place: 'Cluster Administrator ▸ resource ▸ Properties ▸ Registry Replication',
   prompt: 'cluster res <resource> /addcheckpoints:<key>',
   query: (world, { resource, key }) =>
     runChecks([

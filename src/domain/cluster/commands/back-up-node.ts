@@ -78,7 +78,6 @@ export const backUpNode: CommandSpec<BackUpNode> = {
       kind: z.enum(['asr', 'systemState']),
       media: z.string().check(z.minLength(1)),
     }),
-  place: 'Backup ▸ Automated System Recovery Wizard; Backup ▸ Start Backup',
   prompt: 'ntbackup backup systemstate /f "<path>"',
   query(world, command) {
     const { node, kind, media } = command;

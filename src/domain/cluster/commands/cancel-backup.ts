@@ -28,7 +28,6 @@ function runningBackup(world: World, { node: name, job }: CancelBackup): Job | u
 export const cancelBackup: CommandSpec<CancelBackup> = {
   type: 'cancelBackup',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), job: z.optional(z.string()) }),
-  place: 'Backup ▸ Backup Progress ▸ Cancel',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

@@ -89,7 +89,6 @@ export const changeResourceGroup: CommandSpec<ChangeResourceGroup> = {
   type: 'changeResourceGroup',
   writesDatabase: true,
   schema: () => z.strictObject({ resource: z.string(), group: z.string() }),
-  place: 'Cluster Administrator ▸ resource ▸ Change Group',
   prompt: 'cluster res <resource> /moveto:<group>',
   query: (world, { resource, group }) =>
     runChecks([

@@ -65,7 +65,6 @@ export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
       force: z.optional(z.boolean()),
       skipDirectory: z.optional(z.boolean()),
     }),
-  place: 'Command Prompt',
   prompt: 'cluster /changepassword:<new>,<old>',
   query(world, command) {
     const missed = listMissedNodes(world, command).map(({ name }) => ({ node: name }));
@@ -92,7 +91,6 @@ export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
 export const setServicePassword: CommandSpec<SetServicePassword> = {
   type: 'setServicePassword',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), password: z.string() }),
-  place: 'Services ▸ Cluster Service ▸ Properties ▸ Log On',
   prompt: 'sc config ClusSvc password= <password>',
   query: (world, { node }) =>
     runChecks([

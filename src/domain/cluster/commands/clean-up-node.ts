@@ -42,7 +42,6 @@ function checkCleanup(world: World, row: ComputerNode): CheckResult {
 export const cleanUpNode: CommandSpec<CleanUpNode> = {
   type: 'cleanUpNode',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Command Prompt',
   prompt: 'cluster node <node> /forcecleanup',
   query(world, { node }) {
     const result = runChecks([

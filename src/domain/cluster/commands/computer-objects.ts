@@ -62,7 +62,6 @@ export const createComputerObject: CommandSpec<CreateComputerObject> = {
   type: 'createComputerObject',
   schema: () =>
     z.strictObject({ name: z.string(), grantsPermissions: z.boolean(), ...sourceComputerSchemaFields }),
-  place: 'Active Directory Users and Computers ▸ Computers ▸ New ▸ Computer',
   prompt: 'dsadd computer',
   query: (world, { name, ...origin }) =>
     runChecks([
@@ -97,7 +96,6 @@ export const changeComputerObject: CommandSpec<ChangeComputerObject> = {
       action: z.enum(computerObjectActions),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Active Directory Users and Computers ▸ Computers ▸ computer',
   prompt: 'dsmod computer',
   query(world, command) {
     const { name, action } = command;
@@ -123,7 +121,6 @@ export const changePrincipalName: CommandSpec<ChangePrincipalName> = {
       action: z.enum(['add', 'delete']),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Command Prompt',
   prompt: 'setspn -A <service>/<host> <computer>',
   query(world, command) {
     const { name, principalName, action } = command;
@@ -153,7 +150,6 @@ export const changePrincipalName: CommandSpec<ChangePrincipalName> = {
 export const allowObjectCreation: CommandSpec<AllowObjectCreation> = {
   type: 'allowObjectCreation',
   schema: () => z.strictObject({ granted: z.boolean(), ...sourceComputerSchemaFields }),
-  place: 'Active Directory Users and Computers ▸ Computers ▸ Properties ▸ Security',
   query: (world, command) => runChecks([() => checkDomainAdmin(world, command)]),
   execute: (tx, { granted }) => tx.patchDirectory({ allowsObjectCreation: granted }),
 };

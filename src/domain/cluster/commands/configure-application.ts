@@ -163,7 +163,6 @@ export const defineConfigureApplication = (dll: ResourceDll): CommandSpec<Config
       application: z.nullable(z.strictObject(newResourceSchemaFields)),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Cluster Administrator ▸ File ▸ Configure Application',
   query: (world, command) => query(world, command, dll),
   execute(tx, command) {
     for (const [, step] of stepsOf(command)) specOf(step, dll).execute(tx, step as never);

@@ -259,7 +259,6 @@ export const createCluster: CommandSpec<CreateCluster> = {
       minimum: z.optional(z.boolean()),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Create new cluster',
   prompt: 'cluster /create /ipaddr:<address> /user:<account> /pass:<password>',
   query(world, command) {
     const result = checkNoRunningJob(world, command.node) ?? validateCreateCluster(world, command);

@@ -59,7 +59,6 @@ export const createGroup: CommandSpec<CreateGroup> = {
       preferredOwners: z.array(z.string()),
       owner: z.optional(z.string()),
     }),
-  place: 'Cluster Administrator ▸ File ▸ New ▸ Group',
   prompt: 'cluster group <group> /create',
   query: (world, { group, preferredOwners, owner }) =>
     runChecks([

@@ -36,7 +36,6 @@ export const createResourceType: CommandSpec<CreateResourceType> = {
       looksAliveMs: z.optional(z.int().check(z.positive())),
       isAliveMs: z.optional(z.int().check(z.positive())),
     }),
-  place: 'Command Prompt',
   prompt: 'cluster restype "<type>" /create /dll:<file>',
   query: (world, { resourceType, dll }) =>
     runChecks([

@@ -165,7 +165,6 @@ export const defineCreateResource = (dll: ResourceDll): CommandSpec<CreateResour
       stored: z.optional(storedPropertyChangesSchema()),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Cluster Administrator ▸ File ▸ New ▸ Resource',
   prompt: 'cluster res <resource> /create /group:<group> /type:"<type>"',
   query: (world, command) => query(world, command, dll),
   errorCodes: { 'name.taken': 5010 },

@@ -23,7 +23,6 @@ export const deleteGroup: CommandSpec<DeleteGroup> = {
   type: 'deleteGroup',
   writesDatabase: true,
   schema: () => singleNameCommandSchema('group'),
-  place: 'Cluster Administrator ▸ group ▸ Delete',
   prompt: 'cluster group <group> /delete',
   query: (world, { group }) =>
     runChecks([

@@ -17,7 +17,6 @@ export interface DeleteRegistryValue {
 export const deleteRegistryValue: CommandSpec<DeleteRegistryValue> = {
   type: 'deleteRegistryValue',
   schema: () => z.strictObject({ node: z.string(), key: z.string(), name: z.string() }),
-  place: 'Command Prompt ▸ reg',
   prompt: 'reg delete HKLM\\<key> /v <name>',
   query: (world, { node, key, name }) =>
     runChecks([

@@ -26,7 +26,6 @@ export const deleteResourceType: CommandSpec<DeleteResourceType> = {
   type: 'deleteResourceType',
   writesDatabase: true,
   schema: () => singleNameCommandSchema('resourceType'),
-  place: 'Command Prompt',
   prompt: 'cluster restype "<type>" /delete',
   query: (world, { resourceType }) =>
     runChecks([

@@ -36,7 +36,6 @@ export const defineDeleteResource = (dll: ResourceDll): CommandSpec<DeleteResour
   writesDatabase: true,
   schema: () =>
     z.strictObject({ resource: z.string().check(z.minLength(1)), withDependents: z.optional(z.boolean()) }),
-  place: 'Cluster Administrator ▸ resource ▸ Delete',
   prompt: 'cluster res <resource> /delete',
   query: (world, command) =>
     runChecks([

@@ -52,7 +52,6 @@ export const evictNode: CommandSpec<EvictNode> = {
   writesDatabase: true,
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), evenIfActive: z.optional(z.boolean()) }),
-  place: 'Cluster Administrator ▸ node ▸ Evict Node',
   prompt: 'cluster node <node> /evict',
   query(world, { node, evenIfActive = false }) {
     const result = runChecks([

@@ -20,7 +20,6 @@ const canFail = (world: World, { id }: Resource): boolean =>
 export const failResource: CommandSpec<FailResource> = {
   type: 'failResource',
   schema: () => singleNameCommandSchema('resource'),
-  place: 'Cluster Administrator ▸ resource ▸ Initiate Failure',
   prompt: 'cluster res <resource> /fail',
   query: (world, { resource }) =>
     runChecks([

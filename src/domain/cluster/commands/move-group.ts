@@ -70,7 +70,6 @@ function checkTarget(world: World, group: Group, to: string): CheckResult {
 export const moveGroup: CommandSpec<MoveGroup> = {
   type: 'moveGroup',
   schema: () => z.strictObject({ group: z.string(), to: z.string() }),
-  place: 'Cluster Administrator ▸ group ▸ Move Group',
   prompt: 'cluster group <group> /moveto[:<node>]',
   query: (world, { group, to }) =>
     runChecks([

@@ -34,7 +34,6 @@ export interface AddDnsRecord extends NameRecordCommand<'addDnsRecord'> {
 export const addDnsRecord: CommandSpec<AddDnsRecord> = {
   type: 'addDnsRecord',
   schema: () => z.strictObject({ node: z.string(), name: z.string(), address: z.string() }),
-  place: 'Command Prompt',
   prompt: 'dnscmd <server> /recordadd <zone> <name> A <address>',
   query(world, { node, name, address }) {
     const isValid = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i.test(name) && isValidUnicastAddress(address);
@@ -59,7 +58,6 @@ export const addDnsRecord: CommandSpec<AddDnsRecord> = {
 export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> = {
   type: 'deleteDnsRecord',
   schema,
-  place: 'DNS and WINS ▸ record ▸ Delete',
   prompt: 'dnscmd <server> /recorddelete <zone> <name> A /f',
   query: (world, { node, name }) =>
     runChecks([
@@ -78,7 +76,6 @@ export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> 
 export const deleteWinsMapping: CommandSpec<NameRecordCommand<'deleteWinsMapping'>> = {
   type: 'deleteWinsMapping',
   schema,
-  place: 'DNS and WINS ▸ static mapping ▸ Delete',
   prompt: 'netsh wins server delete name Name=<name>',
   query: (world, { node, name }) =>
     runChecks([

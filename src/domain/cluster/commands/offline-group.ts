@@ -25,7 +25,6 @@ const staysOffline = (world: World, group: Group): boolean =>
 export const offlineGroup: CommandSpec<OfflineGroup> = {
   type: 'offlineGroup',
   schema: () => singleNameCommandSchema('group'),
-  place: 'Cluster Administrator ▸ group ▸ Take Offline',
   prompt: 'cluster group <group> /offline',
   query: (world, { group }) =>
     runChecks([

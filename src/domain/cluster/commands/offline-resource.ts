@@ -42,7 +42,6 @@ function checkState(world: World, row: Resource): CheckResult {
 export const offlineResource: CommandSpec<OfflineResource> = {
   type: 'offlineResource',
   schema: () => singleNameCommandSchema('resource'),
-  place: 'Cluster Administrator ▸ resource ▸ Take Offline',
   prompt: 'cluster res <resource> /offline',
   query: (world, { resource }) =>
     runChecks([

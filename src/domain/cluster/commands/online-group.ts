@@ -42,7 +42,6 @@ function checkResources(world: World, group: Group): CheckResult {
 export const onlineGroup: CommandSpec<OnlineGroup> = {
   type: 'onlineGroup',
   schema: () => singleNameCommandSchema('group'),
-  place: 'Cluster Administrator ▸ group ▸ Bring Online',
   prompt: 'cluster group <group> /online',
   query: (world, { group }) =>
     runChecks([

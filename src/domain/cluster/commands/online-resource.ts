@@ -52,7 +52,6 @@ function checkState(world: World, row: Resource): CheckResult {
 export const onlineResource: CommandSpec<OnlineResource> = {
   type: 'onlineResource',
   schema: () => singleNameCommandSchema('resource'),
-  place: 'Cluster Administrator ▸ resource ▸ Bring Online',
   prompt: 'cluster res <resource> /online',
   query: (world, { resource }) =>
     runChecks([

@@ -19,7 +19,6 @@ export interface PauseNode {
 export const pauseNode: CommandSpec<PauseNode> = {
   type: 'pauseNode',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Cluster Administrator ▸ node ▸ Pause Node',
   prompt: 'cluster node <node> /pause',
   query: (world, { node }) =>
     runChecks([

@@ -43,7 +43,6 @@ export const recreateRecoveryFloppy: CommandSpec<RecreateRecoveryFloppy> = {
       computer: z.string().check(z.minLength(1)),
       backup: z.int().check(z.nonnegative()),
     }),
-  place: 'Backup ▸ Tools ▸ Re-create an ASR Floppy',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

@@ -16,7 +16,6 @@ export const removeRegistryCheckpoint: CommandSpec<RemoveRegistryCheckpoint> = {
   type: 'removeRegistryCheckpoint',
   writesDatabase: true,
   schema: () => z.strictObject({ resource: z.string(), key: z.string() }),
-  place: 'Cluster Administrator ▸ resource ▸ Properties ▸ Registry Replication',
   prompt: 'cluster res <resource> /removecheckpoints:<key>',
   query: (world, { resource, key }) =>
     runChecks([

@@ -41,7 +41,6 @@ export const renameCluster: CommandSpec<RenameCluster> = {
   type: 'renameCluster',
   writesDatabase: true,
   schema: () => singleNameCommandSchema('name'),
-  place: 'Cluster Administrator ▸ cluster ▸ Rename',
   prompt: 'cluster /rename:<name>',
   query: (world, { name }) =>
     withWarning(

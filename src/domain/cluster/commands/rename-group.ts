@@ -19,7 +19,6 @@ export const renameGroup: CommandSpec<RenameGroup> = {
   type: 'renameGroup',
   writesDatabase: true,
   schema: () => z.strictObject({ group: z.string(), name: z.string() }),
-  place: 'Cluster Administrator ▸ group ▸ Rename',
   prompt: 'cluster group <group> /rename:<name>',
   query: (world, { group, name }) =>
     runChecks([

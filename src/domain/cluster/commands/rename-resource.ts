@@ -20,7 +20,6 @@ export const renameResource: CommandSpec<RenameResource> = {
   type: 'renameResource',
   writesDatabase: true,
   schema: () => z.strictObject({ resource: z.string(), name: z.string() }),
-  place: 'Cluster Administrator ▸ resource ▸ Rename',
   prompt: 'cluster res <resource> /rename:<name>',
   query: (world, { resource, name }) =>
     runChecks([

@@ -24,7 +24,6 @@ export const isClusterDatabaseLoaded = (world: World, { id }: ComputerNode): boo
 export const replaceClusterDatabase: CommandSpec<ReplaceClusterDatabase> = {
   type: 'replaceClusterDatabase',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), contents: z.enum(contents) }),
-  place: 'Command Prompt',
   prompt: 'copy <checkpoint file> C:\\WINDOWS\\Cluster\\CLUSDB',
   query: (world, { node }) =>
     runChecks([

@@ -38,7 +38,6 @@ export const replaceDiskResource: CommandSpec<ReplaceDiskResource> = {
   type: 'replaceDiskResource',
   writesDatabase: true,
   schema: () => z.strictObject({ resource: z.string(), by: z.string() }),
-  place: 'Server Cluster Recovery Utility ▸ Replace a physical disk resource',
   query: (world, command) =>
     runChecks([
       () => checkClusterReachable(world),

@@ -70,7 +70,6 @@ export const restoreNode: CommandSpec<RestoreNode> = {
       floppy: z.int().check(z.nonnegative()),
       media: z.int().check(z.nonnegative()),
     }),
-  place: 'Windows Setup ▸ F2 ▸ Automated System Recovery',
   query(world, command) {
     const result = runChecks([
       () => checkReadyForTextSetup(world, command.node),

@@ -87,7 +87,6 @@ export const restoreSystemState: CommandSpec<RestoreSystemState> = {
   type: 'restoreSystemState',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), backup: z.int().check(z.nonnegative()) }),
-  place: 'Backup ▸ Restore and Manage Media ▸ Start Restore',
   query(world, command) {
     const result = runChecks([
       () => checkNodeRunning(world, command.node),

@@ -18,7 +18,6 @@ export interface ResumeNode {
 export const resumeNode: CommandSpec<ResumeNode> = {
   type: 'resumeNode',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Cluster Administrator ▸ node ▸ Resume Node',
   prompt: 'cluster node <node> /resume',
   query: (world, { node }) =>
     runChecks([

@@ -31,7 +31,6 @@ export const scriptResource: CommandSpec<ScriptResource> = {
       ),
     }),
   by: ['instructor', 'script'],
-  place: 'Test scenario',
   query: (world, { resource }) => runChecks([() => checkResourceExists(world, resource)]),
   execute(tx, { resource, behaviour }) {
     tx.patch('resource', getResourceByName(tx.world, resource).id, { behaviour });

@@ -57,7 +57,6 @@ export const setGroupProperties: CommandSpec<SetGroupProperties> = {
       antiAffinityClasses: z.optional(z.array(z.string().check(z.minLength(1)))),
       persistentState: z.optional(z.nullable(z.boolean())),
     }),
-  place: 'Cluster Administrator ▸ group ▸ Properties',
   prompt: 'cluster group <group> /prop',
   query: (world, { group, preferredOwners, failoverPeriodHours }) =>
     runChecks([

@@ -21,7 +21,6 @@ export const setNetworkPriority: CommandSpec<SetNetworkPriority> = {
   type: 'setNetworkPriority',
   writesDatabase: true,
   schema: () => z.strictObject({ networks: z.array(z.string()), internalOnly: z.optional(z.boolean()) }),
-  place: 'Cluster Administrator ▸ cluster ▸ Properties ▸ Network Priority',
   prompt: 'cluster /setnetpri:<network>,<network>',
   query: (world, { networks, internalOnly = false }) =>
     runChecks([

@@ -24,7 +24,6 @@ export const setNetworkProperties: CommandSpec<SetNetworkProperties> = {
       description: z.optional(z.string()),
       role: z.optional(z.enum(['internal', 'client', 'all', 'disabled'])),
     }),
-  place: 'Cluster Administrator ▸ network ▸ Properties',
   prompt: 'cluster network <network> /prop Role=<0..3>',
   query: (world, { network, name, role }) => {
     const row = findNetworkByName(world, network);

@@ -65,7 +65,6 @@ export const setQuorum: CommandSpec<SetQuorum> = {
       resource: z.string().check(z.minLength(1)),
       maxLogSizeKb: z.optional(z.int().check(z.positive())),
     }),
-  place: 'Cluster Administrator ▸ cluster ▸ Properties ▸ Quorum',
   prompt: 'cluster /quorum:<resource> [/maxlogsize:<KB>]',
   query: (world, { resource }) =>
     runChecks([

@@ -40,7 +40,6 @@ export const setRegistryValue: CommandSpec<SetRegistryValue> = {
       valueType: z.enum(['REG_SZ', 'REG_EXPAND_SZ', 'REG_MULTI_SZ', 'REG_DWORD']),
       data: z.string(),
     }),
-  place: 'Command Prompt ▸ reg',
   prompt: 'reg add HKLM\\<key> /v <name> /d <data>',
   query: (world, { node, key, name, valueType, data }) =>
     runChecks([

@@ -169,7 +169,6 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
       maintenance: z.optional(z.boolean()),
       parameters: z.optional(resourceParametersSchema),
     }),
-  place: 'Cluster Administrator ▸ resource ▸ Properties',
   prompt: 'cluster res <resource> /prop',
   query,
   errorCodes: { ...resourceListErrorCodes, 'resource.notOffline': 5023 },

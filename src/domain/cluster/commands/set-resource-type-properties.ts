@@ -25,7 +25,6 @@ export const setResourceTypeProperties: CommandSpec<SetResourceTypeProperties> =
       looksAliveMs: z.optional(z.int()),
       isAliveMs: z.optional(z.int()),
     }),
-  place: 'Cluster Administrator ▸ Resource Types ▸ type ▸ Properties',
   prompt: 'cluster restype "<type>" /prop',
   query: (world, { resourceType, looksAliveMs = 1, isAliveMs = 1 }) =>
     runChecks([

@@ -57,7 +57,6 @@ export const startClusterService: CommandSpec<StartClusterService> = {
       node: z.string().check(z.minLength(1)),
       switches: z.optional(z.string()),
     }),
-  place: 'Cluster Administrator ▸ node ▸ Start Cluster Service',
   prompt: 'net start clussvc',
   query: (world, { node, switches }) =>
     runChecks([

@@ -13,7 +13,6 @@ export interface StopClusterService {
 export const stopClusterService: CommandSpec<StopClusterService> = {
   type: 'stopClusterService',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Cluster Administrator ▸ node ▸ Stop Cluster Service',
   prompt: 'net stop clussvc',
   query: (world, { node }) =>
     runChecks([

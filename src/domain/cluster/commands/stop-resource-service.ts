@@ -22,7 +22,6 @@ const isService = ({ resourceType }: Resource): boolean =>
 export const stopResourceService: CommandSpec<StopResourceService> = {
   type: 'stopResourceService',
   schema: () => singleNameCommandSchema('resource'),
-  place: 'Command Prompt',
   prompt: 'net stop <service>',
   query(world, { resource }) {
     const getRow = () => getResourceByName(world, resource);

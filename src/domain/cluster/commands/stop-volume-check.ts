@@ -25,7 +25,6 @@ const findChkdsk = (world: World, { node, disk }: StopVolumeCheck): Job | undefi
 export const stopVolumeCheck: CommandSpec<StopVolumeCheck> = {
   type: 'stopVolumeCheck',
   schema: () => z.strictObject({ node: z.string(), disk: z.optional(z.int().check(z.nonnegative())) }),
-  place: 'Task Manager ▸ chkdsk.exe ▸ End Process',
   prompt: 'taskkill /f /im chkdsk.exe',
   query: (world, command) =>
     runChecks([

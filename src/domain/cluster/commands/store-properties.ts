@@ -77,7 +77,6 @@ export const storeProperties: CommandSpec<StoreProperties> = {
       ]),
       properties: storedPropertyChangesSchema(),
     }),
-  place: 'Command Prompt',
   prompt: 'cluster [<object> <name>] /priv <property>=<value>[:<format>]',
   query: (world, { object, properties }) =>
     runChecks([

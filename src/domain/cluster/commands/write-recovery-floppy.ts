@@ -21,7 +21,6 @@ export interface WriteRecoveryFloppy {
 export const writeRecoveryFloppy: CommandSpec<WriteRecoveryFloppy> = {
   type: 'writeRecoveryFloppy',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Backup ▸ Automated System Recovery Wizard ▸ insert a floppy',
   query: (world, { node }) =>
     runChecks([
       () => checkNodeRunning(world, node),

@@ -43,7 +43,6 @@ const checkAttemptExists = (world: World, attempt: number): CheckResult =>
 export const testDesign: CommandSpec<TestDesign> = {
   type: 'testDesign',
   schema: () => z.strictObject({ design: z.optional(designSchema()) }),
-  place: 'Design challenge ▸ Build and test',
   query: (world, { design }) =>
     design === undefined
       ? runChecks([() => checkIsChallenge(world), () => checkDesignSize(world)])
@@ -69,7 +68,6 @@ export const testDesign: CommandSpec<TestDesign> = {
 export const markBestAttempt: CommandSpec<MarkBestAttempt> = {
   type: 'markBestAttempt',
   schema: () => z.strictObject({ attempt: z.int() }),
-  place: 'Design challenge ▸ Build and test',
   query: (world, { attempt }) =>
     runChecks([() => checkIsChallenge(world), () => checkAttemptExists(world, attempt)]),
   execute: (tx, { attempt }) => updateChallenge(tx, { best: attempt }),
@@ -79,7 +77,6 @@ export const markBestAttempt: CommandSpec<MarkBestAttempt> = {
 export const submitDesign: CommandSpec<SubmitDesign> = {
   type: 'submitDesign',
   schema: () => z.strictObject({ attempt: z.optional(z.int()) }),
-  place: 'Design challenge ▸ Submit design',
   query: (world, { attempt }) =>
     runChecks([
       () => checkIsChallenge(world),

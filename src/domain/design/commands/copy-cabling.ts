@@ -50,7 +50,6 @@ function planCables(world: World, command: CopyCabling): readonly ConnectCable[]
 export const copyCabling: CommandSpec<CopyCabling> = {
   type: 'copyCabling',
   schema: () => z.strictObject({ from: z.string(), to: z.string() }),
-  place: 'Design challenge ▸ Parts ▸ Copy cabling',
   query: (world, command) =>
     runChecks([
       () => checkIsChallenge(world),

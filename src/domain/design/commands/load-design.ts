@@ -68,7 +68,6 @@ function replaceHardware(tx: Tx, { devices, cards, cables }: Design): CommandRes
 export const loadDesign: CommandSpec<LoadDesign> = {
   type: 'loadDesign',
   schema: () => z.strictObject({ design: designSchema() }),
-  place: 'Design challenge ▸ Your designs ▸ Restore',
   query: (world, { design }) =>
     checkIsChallenge(world) ?? replaceHardware(new Tx(world, { kind: 'start' }), design) ?? acceptedResult,
   execute(tx, { design }) {

@@ -28,7 +28,6 @@ function withoutDevice(sheet: DesignSheet, name: string): DesignSheet {
 export const returnPart: CommandSpec<ReturnPart> = {
   type: 'returnPart',
   schema: () => singleNameCommandSchema('device'),
-  place: 'Design challenge ▸ Parts ▸ Remove',
   query: (world, { device }) =>
     runChecks([
       () => checkIsChallenge(world),

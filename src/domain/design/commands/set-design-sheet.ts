@@ -16,7 +16,6 @@ export interface SetDesignSheet {
 export const setDesignSheet: CommandSpec<SetDesignSheet> = {
   type: 'setDesignSheet',
   schema: () => z.strictObject({ sheet: z.partial(designSheetSchema()) }),
-  place: 'Design challenge ▸ Design sheet',
   query: (world) => runChecks([() => checkIsChallenge(world)]),
   execute: (tx, { sheet }) =>
     updateChallenge(tx, { sheet: { ...getChallengeState(tx.world).sheet, ...sheet } }),

@@ -27,7 +27,6 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
       disk: z.int().check(z.nonnegative()),
       path: z.string(),
     }),
-  place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Mount in a folder',
   prompt: 'mountvol <path> <volume>',
   query(world, { node, disk, path }) {
     const result = runChecks([

@@ -32,7 +32,6 @@ export interface GrowArrayDisk {
 export const growArrayDisk: CommandSpec<GrowArrayDisk> = {
   type: 'growArrayDisk',
   schema: () => z.strictObject({ disk: z.int().check(z.nonnegative()), byMb: z.int().check(z.positive()) }),
-  place: 'Array Manager ▸ LUN ▸ Expand',
   query: (world, { disk, byMb }) =>
     runChecks([
       () => checkArrayDisk(world, disk),
@@ -62,7 +61,6 @@ export interface ReplaceArrayDisk {
 export const replaceArrayDisk: CommandSpec<ReplaceArrayDisk> = {
   type: 'replaceArrayDisk',
   schema: () => z.strictObject({ disk: z.int().check(z.nonnegative()) }),
-  place: 'Array Manager ▸ LUN ▸ Re-create',
   query(world, { disk }) {
     const result = runChecks([() => checkArrayDisk(world, disk)]);
     if (!result.ok) return result;
@@ -92,7 +90,6 @@ function checkCanEnable(world: World, disk: number): CheckResult {
 export const enableArrayDisk: CommandSpec<EnableArrayDisk> = {
   type: 'enableArrayDisk',
   schema: () => z.strictObject({ disk: z.int().check(z.nonnegative()) }),
-  place: 'Array Manager ▸ LUN ▸ Re-enable',
   query: (world, { disk }) =>
     runChecks([() => checkArrayDisk(world, disk), () => checkCanEnable(world, disk)]),
   execute: (tx, { disk }) => enableRaidSet(tx, getDiskByNumber(tx.world, disk)),

@@ -34,7 +34,6 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
       disk: z.int().check(z.nonnegative()),
       letter: z.string(),
     }),
-  place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths',
   prompt: 'diskpart: assign letter=<letter>',
   query(world, { node, disk, letter }) {
     const result = runChecks([

@@ -46,7 +46,6 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
       disk: z.int().check(z.nonnegative()),
       to: z.enum(['basic', 'dynamic', 'mbr']),
     }),
-  place: 'Disk Management ▸ disk ▸ Revert To Basic Disk, Convert to Dynamic Disk, Convert to MBR Disk',
   prompt: 'diskpart: convert basic|dynamic|mbr',
   query(world, command) {
     const { node, disk, to } = command;

@@ -25,7 +25,6 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
   type: 'convertFileSystem',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
-  place: 'Command Prompt',
   prompt: 'convert <letter>: /fs:ntfs',
   query(world, { node, disk }) {
     const result = runChecks([

@@ -25,7 +25,6 @@ export const createPartition: CommandSpec<CreatePartition> = {
       disk: z.int().check(z.nonnegative()),
       alignKb: z.optional(z.int().check(z.positive(), z.maximum(1_048_576))),
     }),
-  place: 'Command Prompt',
   prompt: 'diskpart ▸ create partition primary align=64',
   query(world, { node, disk }) {
     const result = runChecks([

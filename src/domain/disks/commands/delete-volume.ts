@@ -23,7 +23,6 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
   type: 'deleteVolume',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
-  place: 'Disk Management ▸ volume ▸ Delete Partition, Delete Volume',
   prompt: 'diskpart: delete volume',
   query(world, { node, disk }) {
     const result = runChecks([

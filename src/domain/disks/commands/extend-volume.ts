@@ -29,7 +29,6 @@ export const extendVolume: CommandSpec<ExtendVolume> = {
       disk: z.int().check(z.nonnegative()),
       byMb: z.optional(z.int().check(z.positive())),
     }),
-  place: 'Command Prompt',
   prompt: 'diskpart: extend',
   query(world, { node, disk, byMb = 0 }) {
     const result = runChecks([

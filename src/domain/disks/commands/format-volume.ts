@@ -99,7 +99,6 @@ export const formatVolume: CommandSpec<FormatVolume> = {
       letter: z.string(),
       mountPath: z.optional(z.string()),
     }),
-  place: 'Disk Management ▸ disk ▸ New Partition, Format',
   query(world, command) {
     const { node, disk } = command;
     const result = runChecks([

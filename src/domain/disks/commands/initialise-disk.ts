@@ -18,7 +18,6 @@ export const initialiseDisk: CommandSpec<InitialiseDisk> = {
   type: 'initialiseDisk',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
-  place: 'Disk Management ▸ disk ▸ Initialize Disk',
   query(world, { node, disk }) {
     const result = runChecks([
       () => checkDiskManageable(world, node, disk),

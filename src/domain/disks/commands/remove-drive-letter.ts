@@ -66,7 +66,6 @@ export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
   type: 'removeDriveLetter',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
-  place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Remove',
   prompt: 'mountvol <letter>: /d',
   query(world, { node, disk }) {
     const result = runChecks([

@@ -16,7 +16,6 @@ export const removeMountPoint: CommandSpec<RemoveMountPoint> = {
   type: 'removeMountPoint',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
-  place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Remove the path',
   prompt: 'mountvol <path> /d',
   query: (world, { node, disk }) =>
     runChecks([

@@ -59,7 +59,6 @@ export const repairVolume: CommandSpec<RepairVolume> = {
       scanSectors: z.optional(z.boolean()),
       forceDismount: z.optional(z.boolean()),
     }),
-  place: 'Command Prompt',
   prompt: 'chkdsk <letter>: /f',
   query(world, command) {
     const { node, disk, forceDismount } = command;

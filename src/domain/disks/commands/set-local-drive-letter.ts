@@ -28,7 +28,6 @@ export const setLocalDriveLetter: CommandSpec<SetLocalDriveLetter> = {
       drive: z.int().check(z.nonnegative()),
       letter: z.string(),
     }),
-  place: 'Disk Management ▸ USB disk ▸ Change Drive Letter and Paths',
   prompt: 'diskpart: assign, remove',
   query(world, { node, drive, letter: text }) {
     const letter = normalizeDriveLetter(text);

@@ -27,7 +27,6 @@ export const writeDiskSignature: CommandSpec<WriteDiskSignature> = {
       disk: z.int().check(z.nonnegative()),
       signature: z.string(),
     }),
-  place: 'Command Prompt',
   prompt: 'dumpcfg /s <signature> <disk number>',
   query: (world, { node, disk, signature }) =>
     runChecks([

@@ -58,7 +58,6 @@ export function checkNewStore(world: World, command: NewStore): CheckResult {
 export const createMailboxStore: CommandSpec<CreateMailboxStore> = {
   type: 'createMailboxStore',
   schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
-  place: 'Exchange System Manager ▸ storage group ▸ New ▸ Mailbox Store',
   query(world, command) {
     const { node, server, storageGroup, database } = command;
     const result = runChecks([

@@ -22,7 +22,6 @@ export interface CreatePublicStore extends StoreRefFields {
 export const createPublicStore: CommandSpec<CreatePublicStore> = {
   type: 'createPublicStore',
   schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
-  place: 'Exchange System Manager ▸ storage group ▸ New ▸ Public Store',
   query(world, command) {
     const { node, server, storageGroup, database } = command;
     const result = runChecks([

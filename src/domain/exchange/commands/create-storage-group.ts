@@ -34,7 +34,6 @@ export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
   type: 'createStorageGroup',
   schema: () =>
     z.strictObject({ ...storageGroupRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
-  place: 'Exchange System Manager ▸ server ▸ New ▸ Storage Group',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

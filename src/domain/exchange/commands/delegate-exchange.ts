@@ -48,7 +48,6 @@ export const delegateExchange: CommandSpec<DelegateExchange> = {
       role: z.enum([...exchangeRoles, 'none']),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Exchange Administration Delegation Wizard',
   query(world, command) {
     const account = normalizePrincipalName(world, command.account);
     return runChecks([

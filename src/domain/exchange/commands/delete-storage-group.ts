@@ -19,7 +19,6 @@ export interface DeleteStorageGroup extends StorageGroupRefFields {
 export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   type: 'deleteStorageGroup',
   schema: () => z.strictObject(storageGroupRefSchemaFields),
-  place: 'Exchange System Manager ▸ storage group ▸ Delete',
   query(world, { node, server, storageGroup }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

@@ -52,7 +52,6 @@ function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore)
 export const deleteStore: CommandSpec<DeleteStore> = {
   type: 'deleteStore',
   schema: () => z.strictObject(storeRefSchemaFields),
-  place: 'Exchange System Manager ▸ store ▸ Delete',
   query(world, command) {
     const { node, server, storageGroup, store } = command;
     const known = runChecks([

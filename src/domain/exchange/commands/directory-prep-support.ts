@@ -105,7 +105,6 @@ export function createDirectoryPrepSpec(
 ): Omit<CommandSpec<DirectoryPrepCommand>, 'type' | 'schema'> {
   const { kind, prompt, sets, duration, steps } = preparation;
   return {
-    place: 'Exchange Setup on a domain member',
     prompt,
     query(world, command) {
       const result =

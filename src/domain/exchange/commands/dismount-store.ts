@@ -23,7 +23,6 @@ export interface DismountStore extends StoreRefFields {
 export const dismountStore: CommandSpec<DismountStore> = {
   type: 'dismountStore',
   schema: () => z.strictObject(storeRefSchemaFields),
-  place: 'Exchange System Manager ▸ store ▸ Dismount Store',
   query(world, { node, server, storageGroup, store }) {
     const known = runChecks([
       () => checkServerManageable(world, node, server),

@@ -16,7 +16,6 @@ export interface InstallCertificate {
 export const installCertificate: CommandSpec<InstallCertificate> = {
   type: 'installCertificate',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Exchange System Manager ▸ HTTP virtual server ▸ Properties ▸ Access',
   query: (world, { node }) =>
     runChecks([
       () => checkNodeRunning(world, node),

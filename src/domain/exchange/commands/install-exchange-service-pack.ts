@@ -96,7 +96,6 @@ export const installExchangeServicePack: CommandSpec<InstallExchangeServicePack>
   type: 'installExchangeServicePack',
   schema: () =>
     z.strictObject({ node: z.string().check(z.minLength(1)), pack: z.union([z.literal(1), z.literal(2)]) }),
-  place: 'Exchange Service Pack Setup on the node',
   prompt: 'update.exe',
   query(world, { node, pack }) {
     const result = runChecks([
@@ -142,7 +141,6 @@ function findRunningSetup(world: World, name: string): Job | undefined {
 export const cancelExchangeServicePack: CommandSpec<CancelExchangeServicePack> = {
   type: 'cancelExchangeServicePack',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Exchange Service Pack Setup ▸ Cancel',
   query: (world, { node }) =>
     rejectIf(findRunningSetup(world, node) === undefined, 'exchangeUpdate.notRunning', { node }) ?? {
       ok: true,

@@ -125,7 +125,6 @@ export const installExchange: CommandSpec<InstallExchange> = {
       path: z.string(),
       version: z.optional(z.literal('2000')),
     }),
-  place: 'Exchange Setup on the node',
   prompt: 'setup.exe',
   query(world, command) {
     const result = checkNoRunningJob(world, command.node) ?? validateInstall(world, command);

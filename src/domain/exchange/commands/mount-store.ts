@@ -80,7 +80,6 @@ function query(world: World, command: MountStore): CommandResult {
 export const mountStore: CommandSpec<MountStore> = {
   type: 'mountStore',
   schema: () => z.strictObject(storeRefSchemaFields),
-  place: 'Exchange System Manager ▸ store ▸ Mount Store',
   query,
   execute(tx, command) {
     const { storageGroup, store } = command;

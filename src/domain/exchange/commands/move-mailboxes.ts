@@ -116,7 +116,6 @@ export const moveMailboxes: CommandSpec<MoveMailboxes> = {
       beginsAt: z.optional(z.string()),
       endsAt: z.optional(z.string()),
     }),
-  place: 'Exchange System Manager ▸ Mailboxes ▸ Exchange Tasks ▸ Move Mailbox',
   query,
   execute(tx, command) {
     const { type: _type, beginsAt: _beginsAt, endsAt: _endsAt, ...fields } = command;

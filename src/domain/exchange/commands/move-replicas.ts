@@ -32,7 +32,6 @@ const isMoveRunning = (world: World): boolean =>
 export const moveReplicas: CommandSpec<MoveReplicas> = {
   type: 'moveReplicas',
   schema: () => z.strictObject({ node: z.string(), server: z.string(), toServer: z.string() }),
-  place: 'Exchange System Manager ▸ public folder store ▸ Move All Replicas',
   query(world, { node, server, toServer }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

@@ -44,7 +44,6 @@ export const recordSetup: CommandSpec<RecordSetup> = {
       components: z.array(z.enum(['messaging', 'systemManagement'])),
       path: z.string(),
     }),
-  place: 'Exchange Setup on the node, started with /createunattend',
   prompt: 'setup /createunattend:<file>',
   query: (world, { node, file, ...choices }) =>
     runChecks([

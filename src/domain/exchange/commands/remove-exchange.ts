@@ -79,7 +79,6 @@ export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'
 export const removeExchange: CommandSpec<RemoveExchange> = {
   type: 'removeExchange',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Exchange Setup on the node ▸ Remove',
   query(world, { node }) {
     const result = checkNoRunningJob(world, node) ?? validateRemoval(world, node);
     return result.ok ? { ...result, simSeconds: world.timing.removeExchangeMs / 1000 } : result;

@@ -82,7 +82,6 @@ function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): CheckR
 export const removeVirtualServer: CommandSpec<RemoveVirtualServer> = {
   type: 'removeVirtualServer',
   schema: evsCommandSchema,
-  place: 'Cluster Administrator ▸ System Attendant ▸ Remove Exchange Virtual Server',
   query: (world, { resource, ...source }) =>
     runChecks([
       ...evsRemovalOrUpgradeChecks(world, { resource, ...source }),

@@ -13,7 +13,6 @@ export interface RestartIis {
 export const restartIis: CommandSpec<RestartIis> = {
   type: 'restartIis',
   schema: () => z.strictObject({ node: z.string() }),
-  place: 'IIS Manager ▸ Restart IIS',
   prompt: 'iisreset',
   query: (world, { node }) =>
     runChecks([

@@ -22,7 +22,6 @@ export interface SetDefaultPublicStore extends StoreRefFields {
 export const setDefaultPublicStore: CommandSpec<SetDefaultPublicStore> = {
   type: 'setDefaultPublicStore',
   schema: () => z.strictObject({ ...storeRefSchemaFields, publicServer: z.string() }),
-  place: 'Exchange System Manager ▸ mailbox store ▸ Properties ▸ General',
   query: (world, { node, server, storageGroup, store, publicServer }) =>
     runChecks([
       () => checkServerManageable(world, node, server),

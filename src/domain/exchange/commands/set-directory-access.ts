@@ -19,7 +19,6 @@ export const setDirectoryAccess: CommandSpec<SetDirectoryAccess> = {
   type: 'setDirectoryAccess',
   schema: () =>
     z.strictObject({ ...serverRefSchemaFields, controllers: z.array(z.string()).check(z.maxLength(16)) }),
-  place: 'Exchange System Manager ▸ server ▸ Properties ▸ Directory Access',
   query(world, { node, server, controllers }) {
     const name = controllers.find((one) => findControllerByName(world, one) === undefined);
     return runChecks([

@@ -36,7 +36,6 @@ export const setIisHostHeaders: CommandSpec<SetIisHostHeaders> = {
       server: z.optional(z.string()),
       hostHeaders: z.array(z.string()).check(z.maxLength(32)),
     }),
-  place: 'IIS Manager ▸ Web site ▸ Properties ▸ Advanced',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

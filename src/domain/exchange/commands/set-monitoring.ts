@@ -19,7 +19,6 @@ export interface SetMonitoring {
 export const setMonitoring: CommandSpec<SetMonitoring> = {
   type: 'setMonitoring',
   schema: () => z.strictObject({ node: z.string(), server: z.string(), watchMta: z.boolean() }),
-  place: 'Exchange System Manager ▸ server ▸ Properties ▸ Monitoring',
   query(world, { node, server, watchMta }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

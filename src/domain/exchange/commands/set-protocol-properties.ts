@@ -111,7 +111,6 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
       formsAuthentication: z.optional(z.boolean()),
       hostHeaders: z.optional(z.array(z.string()).check(z.maxLength(32))),
     }),
-  place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
   query(world, command) {
     const { node, server, protocol } = command;
     if (findFrontEnd(world, server) !== undefined) return runChecks([() => checkFrontEnd(world, command)]);

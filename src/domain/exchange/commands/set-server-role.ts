@@ -21,7 +21,6 @@ export interface SetServerRole {
 export const setServerRole: CommandSpec<SetServerRole> = {
   type: 'setServerRole',
   schema: () => z.strictObject({ node: z.string(), role: z.enum(assignableRoles), server: z.string() }),
-  place: 'Exchange System Manager ▸ Routing Groups ▸ Members ▸ Set as Master; Recipients ▸ Properties',
   query: (world, { node, role, server }) =>
     runChecks([
       () => checkServerManageable(world, node, server),

@@ -25,7 +25,6 @@ export const setServiceStartType: CommandSpec<SetServiceStartType> = {
       service: z.enum(exchangeServices),
       startType: z.enum(serviceStartTypes),
     }),
-  place: 'Services ▸ service ▸ Properties ▸ General',
   prompt: 'sc config <service> start= auto|demand|disabled',
   query: (world, { node, service }) =>
     runChecks([

@@ -29,7 +29,6 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
   type: 'setStorageGroupPaths',
   schema: () =>
     z.strictObject({ ...storageGroupRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
-  place: 'Exchange System Manager ▸ storage group ▸ Properties ▸ General',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

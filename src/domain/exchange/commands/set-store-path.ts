@@ -25,7 +25,6 @@ export interface SetStorePath extends StoreRefFields {
 export const setStorePath: CommandSpec<SetStorePath> = {
   type: 'setStorePath',
   schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
-  place: 'Exchange System Manager ▸ store ▸ Properties ▸ Database',
   query(world, { node, server, storageGroup, store, database }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

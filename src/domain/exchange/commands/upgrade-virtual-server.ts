@@ -84,7 +84,6 @@ export const upgradeVirtualServer: CommandSpec<UpgradeVirtualServer> = {
   type: 'upgradeVirtualServer',
   schema: () =>
     z.extend(evsCommandSchema(), { together: z.optional(z.array(z.string()).check(z.maxLength(7))) }),
-  place: 'Cluster Administrator ▸ System Attendant ▸ Upgrade Exchange Virtual Server',
   query: validateUpgrade,
   execute(tx, { resource, together = [] }) {
     const resources = [resource, ...together];
@@ -127,7 +126,6 @@ export function settleBlockedUpgrades(tx: Tx): void {
 export const cancelVirtualServerUpgrade: CommandSpec<CancelVirtualServerUpgrade> = {
   type: 'cancelVirtualServerUpgrade',
   schema: () => z.strictObject({ server: z.string().check(z.minLength(1)) }),
-  place: 'Cluster Administrator ▸ Upgrade Exchange Virtual Server ▸ Cancel',
   query: (world, { server }) =>
     runChecks([
       () =>

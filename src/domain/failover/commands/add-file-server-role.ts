@@ -34,7 +34,6 @@ export const addFileServerRole: CommandSpec<AddFileServerRole> = {
   type: 'addFileServerRole',
   generation: 'current',
   writesDatabase: true,
-  place: 'PowerShell',
   prompt: 'Add-ClusterFileServerRole -Name <name> -Storage <disks> -StaticAddress <address>',
   schema: () =>
     z.strictObject({

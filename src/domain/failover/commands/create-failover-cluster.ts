@@ -134,7 +134,6 @@ export function finishCreateFailoverCluster(
 export const createFailoverCluster: CommandSpec<CreateFailoverCluster> = {
   type: 'createFailoverCluster',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'New-Cluster -Name <name> -Node <nodes> -StaticAddress <address> [-NoStorage]',
   schema: () =>
     z.strictObject({

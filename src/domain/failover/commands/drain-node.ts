@@ -34,7 +34,6 @@ function hasDrainTarget(world: World, { node, to }: DrainNode): boolean {
 export const drainNode: CommandSpec<DrainNode> = {
   type: 'drainNode',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'Suspend-ClusterNode <node> -Drain [-ForceDrain] [-TargetNode <node>]',
   schema: () =>
     z.strictObject({ node: z.string(), to: z.optional(z.string()), force: z.optional(z.boolean()) }),

@@ -45,7 +45,6 @@ export function finishInstallUpdate(tx: Tx, { node, payload }: JobOf<'installUpd
 export const installUpdate: CommandSpec<InstallUpdate> = {
   type: 'installUpdate',
   generation: 'current',
-  place: 'PowerShell',
   prompt: `wusa C:\\Updates\\${CUMULATIVE_UPDATE_ID}.msu /quiet [/norestart]`,
   schema: () => z.strictObject({ node: z.string(), restart: z.optional(z.boolean()) }),
   query(world, { node }) {

@@ -22,7 +22,6 @@ export interface ResumeClusterNode {
 export const resumeClusterNode: CommandSpec<ResumeClusterNode> = {
   type: 'resumeClusterNode',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'Resume-ClusterNode <node> [-Failback <policy>]',
   schema: () => z.strictObject({ node: z.string(), failback: z.optional(z.enum(['immediate', 'policy'])) }),
   query: (world, { node }) =>

@@ -25,7 +25,6 @@ export const setMembershipSettings: CommandSpec<SetMembershipSettings> = {
   type: 'setMembershipSettings',
   generation: 'current',
   writesDatabase: true,
-  place: 'PowerShell',
   prompt: '(Get-Cluster).<property> = <value>',
   schema: () =>
     z.strictObject({

@@ -29,7 +29,6 @@ export const setNodeWeight: CommandSpec<SetNodeWeight> = {
   type: 'setNodeWeight',
   generation: 'current',
   writesDatabase: true,
-  place: 'PowerShell',
   prompt: '(Get-ClusterNode <node>).NodeWeight = <weight>',
   schema: () => z.strictObject({ node: z.string(), weight: z.literal([0, 1]) }),
   query: (world, command) =>

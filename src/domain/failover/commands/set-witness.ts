@@ -106,7 +106,6 @@ export const setWitness: CommandSpec<SetWitness> = {
   type: 'setWitness',
   generation: 'current',
   writesDatabase: true,
-  place: 'PowerShell',
   prompt: 'Set-ClusterQuorum',
   schema: () =>
     z.strictObject({

@@ -54,7 +54,6 @@ const endsQuarantine = ({ mode, clearQuarantine }: StartClusterNode): boolean =>
 export const startClusterNode: CommandSpec<StartClusterNode> = {
   type: 'startClusterNode',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'Start-ClusterNode <node> [-ForceQuorum] [-PreventQuorum] [-ClearQuarantine]',
   schema: () =>
     z.strictObject({

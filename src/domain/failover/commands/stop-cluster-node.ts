@@ -25,7 +25,6 @@ function wouldLoseQuorum(world: World, node: NodeId): boolean {
 export const stopClusterNode: CommandSpec<StopClusterNode> = {
   type: 'stopClusterNode',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'Stop-ClusterNode <node>',
   schema: () => singleNameCommandSchema('node'),
   query: (world, { node }) =>

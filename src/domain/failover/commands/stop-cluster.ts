@@ -15,7 +15,6 @@ export interface StopCluster {
 export const stopCluster: CommandSpec<StopCluster> = {
   type: 'stopCluster',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'Stop-Cluster',
   schema: () => z.strictObject({}),
   query: (world) => runChecks([() => checkClusterReachable(world)]),

@@ -97,7 +97,6 @@ export function finishValidateCluster(tx: Tx, job: JobOf<'validateCluster'>): st
 export const validateCluster: CommandSpec<ValidateCluster> = {
   type: 'validateCluster',
   generation: 'current',
-  place: 'PowerShell',
   prompt: 'Test-Cluster -Node <nodes> [-Include <categories>] [-Ignore <categories>]',
   schema: () =>
     z.strictObject({

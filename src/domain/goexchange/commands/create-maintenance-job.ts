@@ -31,7 +31,6 @@ export const createMaintenanceJob: CommandSpec<CreateMaintenanceJob> = {
       script: z.enum(maintenanceScriptIds),
       only: z.optional(z.strictObject({ storageGroup: z.string(), store: z.string() })),
     }),
-  place: 'GOexchange ▸ Jobs ▸ New Job',
   query: (world, { node, job, only }) =>
     runChecks([
       () => checkAgentRunning(world, node),

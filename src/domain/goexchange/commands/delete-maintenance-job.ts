@@ -20,7 +20,6 @@ export interface DeleteMaintenanceJob extends MaintenanceJobRefFields {
 export const deleteMaintenanceJob: CommandSpec<DeleteMaintenanceJob> = {
   type: 'deleteMaintenanceJob',
   schema: () => z.strictObject(maintenanceJobRefSchemaFields),
-  place: 'GOexchange ▸ job ▸ Delete',
   query: (world, { node, job }) =>
     runChecks([
       () => checkMaintenanceJobExists(world, { node, job }),

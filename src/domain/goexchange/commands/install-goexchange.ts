@@ -19,7 +19,6 @@ export interface InstallGoExchange extends LicensingFields {
 export const installGoExchange: CommandSpec<InstallGoExchange> = {
   type: 'installGoExchange',
   schema: licensingCommandSchema,
-  place: 'GOexchange Setup ▸ Install',
   query(world, command) {
     const { node } = command;
     return (

@@ -18,7 +18,6 @@ export interface LicenseGoExchange extends LicensingFields {
 export const licenseGoExchange: CommandSpec<LicenseGoExchange> = {
   type: 'licenseGoExchange',
   schema: licensingCommandSchema,
-  place: 'GOexchange ▸ server ▸ License Wizard',
   query: (world, command) => checkAgentIdle(world, command.node) ?? validateLicensing(world, command),
   execute: licenseAgentForEvs,
 };

@@ -56,7 +56,6 @@ export const planMaintenanceJob: CommandSpec<PlanMaintenanceJob> = {
       every: z.optional(z.enum(repeatIntervals)),
       endsAt: z.optional(z.string()),
     }),
-  place: 'GOexchange ▸ job ▸ Schedule',
   query: (world, command) =>
     checkMaintenanceJobExists(world, command) ??
     checkTimeOfDay(world, command.beginsAt) ??

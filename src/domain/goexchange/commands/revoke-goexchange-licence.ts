@@ -13,7 +13,6 @@ export interface RevokeGoExchangeLicence {
 export const revokeGoExchangeLicence: CommandSpec<RevokeGoExchangeLicence> = {
   type: 'revokeGoExchangeLicence',
   schema: () => singleNameCommandSchema('node'),
-  place: 'GOexchange ▸ server ▸ Revoke License',
   query(world, { node }) {
     const license = () => findNodeLicense(world, getNodeByName(world, node));
     return runChecks([

@@ -22,7 +22,6 @@ export interface RunMaintenanceJob extends MaintenanceJobRefFields {
 export const runMaintenanceJob: CommandSpec<RunMaintenanceJob> = {
   type: 'runMaintenanceJob',
   schema: () => z.strictObject(maintenanceJobRefSchemaFields),
-  place: 'GOexchange ▸ job ▸ Run Now',
   query: (world, command) =>
     checkMaintenanceJobExists(world, command) ??
     checkAgentIdle(world, command.node) ?? { ok: true, warnings: maintenanceJobWarnings(world, command) },

@@ -17,7 +17,6 @@ export interface StopMaintenanceJob {
 export const stopMaintenanceJob: CommandSpec<StopMaintenanceJob> = {
   type: 'stopMaintenanceJob',
   schema: () => singleNameCommandSchema('node'),
-  place: 'GOexchange ▸ server ▸ Stop Job',
   query: (world, { node }) =>
     runChecks([
       () => checkAgentRunning(world, node),

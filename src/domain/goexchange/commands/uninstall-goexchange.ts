@@ -17,7 +17,6 @@ export interface UninstallGoExchange {
 export const uninstallGoExchange: CommandSpec<UninstallGoExchange> = {
   type: 'uninstallGoExchange',
   schema: () => singleNameCommandSchema('node'),
-  place: 'GOexchange Setup ▸ Remove',
   query: (world, { node }) =>
     runChecks([() => checkAgentIdle(world, node), () => checkLocalAdmin(world, node, node)]),
   execute(tx, { node }) {

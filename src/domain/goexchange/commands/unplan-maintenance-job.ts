@@ -18,7 +18,6 @@ export interface UnplanMaintenanceJob extends MaintenanceJobRefFields {
 export const unplanMaintenanceJob: CommandSpec<UnplanMaintenanceJob> = {
   type: 'unplanMaintenanceJob',
   schema: () => z.strictObject(maintenanceJobRefSchemaFields),
-  place: 'GOexchange ▸ job ▸ Remove from Schedule',
   query: (world, command) =>
     runChecks([
       () => checkMaintenanceJobExists(world, command),

@@ -22,7 +22,6 @@ export const connectCable: CommandSpec<ConnectCable> = {
       from: portIdSchema,
       to: portIdSchema,
     }),
-  place: 'Rack room ▸ drag from port to port; wiring list ▸ Connect',
   query: (world, { from, to, cableKind }) => checkCableFits(world, from, to, cableKind),
   execute: plugCable,
 };

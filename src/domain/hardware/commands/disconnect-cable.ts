@@ -14,7 +14,6 @@ export interface DisconnectCable {
 export const disconnectCable: CommandSpec<DisconnectCable> = {
   type: 'disconnectCable',
   schema: () => z.strictObject({ port: portIdSchema }),
-  place: 'Rack room ▸ pull the plug; wiring list ▸ Disconnect',
   query: (world, { port }) =>
     runChecks([
       () => rejectIf(world.entities.port[port] === undefined, 'port.unknown', { port }),

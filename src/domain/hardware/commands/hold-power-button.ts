@@ -19,7 +19,6 @@ export interface HoldPowerButton {
 export const holdPowerButton: CommandSpec<HoldPowerButton> = {
   type: 'holdPowerButton',
   schema: () => singleNameCommandSchema('device'),
-  place: 'Rack room ▸ hold the power button; wiring list ▸ Hold power button',
   query: (world, { device: name }) =>
     runChecks([
       () => checkHasPowerButton(world, name),

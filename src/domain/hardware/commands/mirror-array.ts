@@ -46,7 +46,6 @@ export const mirrorArray: CommandSpec<MirrorArray> = {
   type: 'mirrorArray',
   schema: () =>
     z.strictObject({ array: z.string().check(z.minLength(1)), mirror: z.string().check(z.minLength(1)) }),
-  place: 'Rack room ▸ storage array ▸ Mirroring',
   query: (world, { array, mirror }) =>
     runChecks([
       () => checkDeviceExists(world, array),

@@ -12,7 +12,6 @@ export interface ResetBreaker {
 export const resetBreaker: CommandSpec<ResetBreaker> = {
   type: 'resetBreaker',
   schema: () => singleNameCommandSchema('device'),
-  place: 'Rack room ▸ breaker; wiring list ▸ Reset breaker',
   query: (world, { device }) =>
     runChecks([
       () => checkDeviceExists(world, device),

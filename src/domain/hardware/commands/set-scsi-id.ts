@@ -19,7 +19,6 @@ const SCSI_ID_COUNT = 16;
 export const setScsiId: CommandSpec<SetScsiId> = {
   type: 'setScsiId',
   schema: () => z.strictObject({ port: portIdSchema, id: z.int() }),
-  place: 'Rack room ▸ device ▸ SCSI ▸ ID',
   query: (world, { port, id }) =>
     runChecks([
       () => checkScsiConfigurable(world, port),

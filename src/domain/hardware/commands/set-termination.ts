@@ -18,7 +18,6 @@ export interface SetTermination {
 export const setTermination: CommandSpec<SetTermination> = {
   type: 'setTermination',
   schema: () => z.strictObject({ port: portIdSchema, terminated: z.boolean() }),
-  place: 'Rack room ▸ device ▸ SCSI ▸ Termination',
   query: (world, { port }) => runChecks([() => checkScsiConfigurable(world, port)]),
   execute(tx, { port, terminated }) {
     const settingsPort = getPortHoldingScsiSettings(tx.world.entities, assertDefined(tx.find('port', port)));

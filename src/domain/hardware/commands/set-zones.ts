@@ -73,7 +73,6 @@ export const setZones: CommandSpec<SetZones> = {
         .array(z.strictObject({ name: z.string(), ports: z.array(z.string()).check(z.maxLength(64)) }))
         .check(z.maxLength(16)),
     }),
-  place: 'Rack room ▸ Fibre Channel switch ▸ Zones',
   query(world, { device: name, zones }) {
     const device = (): Device => assertDefined(findDeviceByName(world, name));
     return runChecks([

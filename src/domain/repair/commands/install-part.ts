@@ -61,7 +61,6 @@ export const installPart: CommandSpec<InstallPart> = {
       sizeGb: driveSizeSchema(),
       removed: z.optional(partNameSchema()),
     }),
-  place: 'Rack room ▸ drag a part from the spares cart; wiring list ▸ Install',
   query(world, command) {
     const part = () => getPart(world, command.part);
     const result = runChecks([

@@ -21,7 +21,6 @@ export interface RemovePart {
 export const removePart: CommandSpec<RemovePart> = {
   type: 'removePart',
   schema: () => z.strictObject({ part: partNameSchema() }),
-  place: 'Rack room ▸ drag the part to the spares cart; wiring list ▸ Remove',
   query: (world, { part }) =>
     runChecks([
       () => checkRepairsAllowed(world),

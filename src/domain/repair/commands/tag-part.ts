@@ -13,7 +13,6 @@ export interface TagPart {
 export const tagPart: CommandSpec<TagPart> = {
   type: 'tagPart',
   schema: () => z.strictObject({ part: partNameSchema() }),
-  place: 'Setup steps and colleagues only',
   by: ['instructor', 'script'],
   query: (world, { part }) => runChecks([() => checkPartExists(world, part)]),
   execute(tx, { part: name }) {

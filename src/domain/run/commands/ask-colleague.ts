@@ -33,7 +33,6 @@ export function scheduleDelegatedWork(tx: Tx, objective: string, step?: Delegate
 export const askColleague: CommandSpec<AskColleague> = {
   type: 'askColleague',
   schema: () => z.strictObject({ objective: z.string().check(z.minLength(1)) }),
-  place: 'Objectives ▸ Ask a colleague',
   query(world, { objective }) {
     const delegation = findDelegation(world, objective);
     return runChecks([

@@ -51,7 +51,6 @@ export const isTechnicianBusy = (world: World): boolean =>
 export const callTechnician: CommandSpec<CallTechnician> = {
   type: 'callTechnician',
   schema: () => faultOnTargetSchema,
-  place: 'Pager ▸ Call a technician',
   query: (world, { fault, target }) =>
     runChecks([
       () => rejectIf(faultSpecs[fault].visitMs === undefined, 'fault.mendedByHand', { fault }),

@@ -30,7 +30,6 @@ export const healFault: CommandSpec<HealFault> = {
   type: 'healFault',
   schema: () => z.extend(faultOnTargetSchema, { withdraws: z.optional(z.literal(true)) }),
   by: ['instructor', 'script'],
-  place: 'Instructor ▸ Repair',
   query: (world, command) => {
     const { fault } = command;
     const spec = faultSpecs[fault];

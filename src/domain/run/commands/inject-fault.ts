@@ -81,7 +81,6 @@ export function applyInjectedFault(tx: Tx, event: QueuedEvent): void {
 export const injectFault: CommandSpec<InjectFault> = {
   type: 'injectFault',
   schema: () => faultOnTargetSchema,
-  place: 'Instructor ▸ Inject fault',
   by: ['instructor', 'script'],
   query: (world, { fault, target }) =>
     findAffectedObjectName(world, fault, target) === null

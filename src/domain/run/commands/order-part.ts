@@ -24,7 +24,6 @@ export const findShippingHours = ({ year, ledger }: World): number | undefined =
 export const orderPart: CommandSpec<OrderPart> = {
   type: 'orderPart',
   schema: () => z.strictObject({ kind: z.enum(partKinds), sizeGb: driveSizeSchema() }),
-  place: 'Spares cart ▸ Order part',
   query: (world, { kind, sizeGb }) =>
     runChecks([
       () => checkRepairsAllowed(world),

@@ -75,7 +75,6 @@ const closeIncident: CommandSpec<CloseIncident> = {
           .check(z.maxLength(MAX_DIAGNOSES)),
       ),
     }),
-  place: 'Incident report ▸ Close incident',
   query: (world, { component, cause, diagnoses }) =>
     runChecks([
       () => (isWrappingUp(world) && component === undefined ? null : checkIsCase(world)),
@@ -102,7 +101,6 @@ const closeIncident: CommandSpec<CloseIncident> = {
 const pinEvidence: CommandSpec<PinEvidence> = {
   type: 'pinEvidence',
   schema: evidenceSchema,
-  place: 'Event Viewer, cluster.log or Command Prompt ▸ Pin as evidence',
   query: (world, evidence) =>
     runChecks([
       () => checkIsCase(world),
@@ -119,7 +117,6 @@ const pinEvidence: CommandSpec<PinEvidence> = {
 const unpinEvidence: CommandSpec<UnpinEvidence> = {
   type: 'unpinEvidence',
   schema: evidenceSchema,
-  place: 'Incident report ▸ Remove',
   query: (world, evidence) => runChecks([() => rejectIf(!isPinned(world, evidence), 'incident.notPinned')]),
   execute: (tx, pinned) =>
     updateIncident(tx, ({ evidence }) => ({
@@ -134,7 +131,6 @@ const isAtRisk = (world: World): boolean =>
 const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
   type: 'postStatusUpdate',
   schema: () => z.strictObject({ to: identifier(), status: z.enum(Object.values(answersByQuestion).flat()) }),
-  place: 'Pager ▸ Reply',
   query: (world) =>
     runChecks([
       () => checkIsCase(world),
@@ -167,7 +163,6 @@ const isActionAtStart = ({ type, at, cause }: DomainEvent): boolean =>
 const startRealTime: CommandSpec<StartRealTime> = {
   type: 'startRealTime',
   schema: () => z.strictObject({ shiftRules: z.optional(z.boolean()) }),
-  place: 'Briefing ▸ Real-time mode',
   query: (world) =>
     runChecks([
       () => checkIsCase(world),

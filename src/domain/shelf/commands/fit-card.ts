@@ -50,7 +50,6 @@ export const fitCard: CommandSpec<FitCard> = {
       slot: z.int(),
       card: z.string().check(z.minLength(1)),
     }),
-  place: 'Rack room ▸ Parts shelf ▸ card ▸ Install card; device ▸ Slots',
   query(world, { device: name, slot, card }) {
     const device = (): Device => assertDefined(findDeviceByName(world, name));
     const part = findShelfCard(world, card);

@@ -66,7 +66,6 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
       rack: z.string().check(z.minLength(1)),
       unit: z.int(),
     }),
-  place: 'Rack room ▸ Parts shelf ▸ Install in rack',
   query(world, command) {
     const part = findShelfDevice(world, command.model);
     const result = runChecks([

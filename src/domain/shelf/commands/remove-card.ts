@@ -25,7 +25,6 @@ const cardIn = ({ cards = [] }: Device, slot: number): InstalledCard | undefined
 export const removeCard: CommandSpec<RemoveCard> = {
   type: 'removeCard',
   schema: () => z.strictObject({ device: z.string().check(z.minLength(1)), slot: z.int() }),
-  place: 'Rack room ▸ device ▸ Slots ▸ Remove',
   query(world, { device: name, slot }) {
     const device = (): Device => assertDefined(findDeviceByName(world, name));
     return runChecks([

@@ -60,7 +60,6 @@ function checkDeviceUnused(world: World, device: Device): CheckResult {
 export const removeDevice: CommandSpec<RemoveDevice> = {
   type: 'removeDevice',
   schema: () => singleNameCommandSchema('device'),
-  place: 'Rack room ▸ Parts shelf or wiring list ▸ device ▸ Remove from rack',
   query(world, { device: name }) {
     const device = (): Device => assertDefined(findDeviceByName(world, name));
     return runChecks([

@@ -28,7 +28,6 @@ function checkPortalReachable(world: World, node: string, address: string): Chec
 export const addTargetPortal: CommandSpec<AddTargetPortal> = {
   type: 'addTargetPortal',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), address: z.string() }),
-  place: 'iSCSI Initiator ▸ Target Portals ▸ Add',
   prompt: 'iscsicli QAddTargetPortal <address>',
   query: (world, { node, address }) =>
     runChecks([

@@ -10,7 +10,6 @@ export interface AddToGroup extends GroupMembershipFields {
 /** Adds an account to a domain or local administrator group (L-47, E-35, E-39b). */
 export const addToGroup: CommandSpec<AddToGroup> = {
   type: 'addToGroup',
-  place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /add',
   ...createGroupMembershipSpec(true),
   // The act counts only for the Cluster service account, which needs no more than local rights (L-47).

@@ -97,7 +97,6 @@ export const configureConnection: CommandSpec<ConfigureConnection> = {
       registerInDns: z.boolean(),
       netbios: z.boolean(),
     }),
-  place: 'Network Connections ▸ connection ▸ Properties ▸ Internet Protocol (TCP/IP)',
   prompt: 'netsh interface ip set address',
   query(world, command) {
     const nic = findConnectionByAdapter(world, command);

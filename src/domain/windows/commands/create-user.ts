@@ -48,7 +48,6 @@ export const createUser: CommandSpec<CreateUser> = {
       mailbox: z.optional(z.string()),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Active Directory Users and Computers ▸ Users ▸ New ▸ User',
   prompt: 'dsadd user',
   query: (world, { name, password, mailbox, ...origin }) =>
     runChecks([

@@ -23,7 +23,6 @@ export interface DeleteUser extends SourceComputerFields {
 export const deleteUser: CommandSpec<DeleteUser> = {
   type: 'deleteUser',
   schema: () => z.strictObject({ name: z.string().check(z.minLength(1)), ...sourceComputerSchemaFields }),
-  place: 'Active Directory Users and Computers ▸ user ▸ Delete',
   prompt: 'dsrm',
   query: (world, { name, ...origin }) =>
     runChecks([

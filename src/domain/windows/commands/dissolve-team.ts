@@ -29,7 +29,6 @@ export const dissolveTeam: CommandSpec<DissolveTeam> = {
       node: z.string().check(z.minLength(1)),
       adapter: z.string().check(z.minLength(1)),
     }),
-  place: 'Network Connections ▸ Advanced ▸ Network Teaming ▸ Dissolve',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

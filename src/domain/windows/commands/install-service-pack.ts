@@ -56,7 +56,6 @@ export const installServicePack: CommandSpec<InstallServicePack> = {
       node: z.string().check(z.minLength(1)),
       pack: z.union([z.literal(1), z.literal(2)]),
     }),
-  place: 'Windows CD ▸ Service Pack Setup',
   query(world, { node, pack }) {
     const result = runChecks([
       () => checkNodeRunning(world, node),

@@ -37,7 +37,6 @@ export const installWindowsComponents: CommandSpec<InstallWindowsComponents> = {
   type: 'installWindowsComponents',
   schema: () =>
     z.strictObject({ node: z.string(), components: z.array(z.enum(exchangePrerequisiteComponents)) }),
-  place: 'Control Panel ▸ Add or Remove Programs ▸ Windows Components',
   query(world, { node, components }) {
     const result = runChecks([
       () => checkNodeRunning(world, node),

@@ -101,7 +101,6 @@ export const installWindows: CommandSpec<InstallWindows> = {
       workgroup: z.string(),
       password: z.string(),
     }),
-  place: 'Windows Setup on the screen of a bare server; Windows CD ▸ Setup on the desktop',
   prompt: 'winnt32.exe',
   query(world, command) {
     const { node, edition, name, workgroup } = command;

@@ -21,7 +21,6 @@ const matchesDomainName = ({ domain, netbiosName }: Directory, name: string): bo
 export const joinDomain: CommandSpec<JoinDomain> = {
   type: 'joinDomain',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), domain: z.string() }),
-  place: 'Control Panel ▸ System ▸ Computer Name ▸ Change',
   prompt: 'netdom join <node> /domain:<domain>',
   query: (world, { node, domain }) =>
     runChecks([

@@ -38,7 +38,6 @@ export const logOffTarget: CommandSpec<LogOffTarget> = {
       node: z.string().check(z.minLength(1)),
       target: z.string().check(z.minLength(1)),
     }),
-  place: 'iSCSI Initiator ▸ Available Targets ▸ Log Off',
   query: (world, { node, target }) =>
     runChecks([
       () => checkNodeRunning(world, node),

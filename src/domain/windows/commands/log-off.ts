@@ -15,7 +15,6 @@ export interface LogOff {
 export const logOff: CommandSpec<LogOff> = {
   type: 'logOff',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Start ▸ Log Off',
   prompt: 'logoff',
   query: (world, { node }) =>
     runChecks([

@@ -30,7 +30,6 @@ export const logOnTarget: CommandSpec<LogOnTarget> = {
       target: z.string().check(z.minLength(1)),
       persistent: z.boolean(),
     }),
-  place: 'iSCSI Initiator ▸ Available Targets ▸ Log On',
   prompt: 'iscsicli QLoginTarget <target>',
   query: (world, { node, target }) =>
     runChecks([

@@ -83,7 +83,6 @@ export const logOn: CommandSpec<LogOn> = {
       password: z.string(),
       newPassword: z.optional(z.string()),
     }),
-  place: 'Log On to Windows',
   query(world, command) {
     const { node, account } = command;
     return runChecks([

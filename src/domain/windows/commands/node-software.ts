@@ -20,7 +20,6 @@ export interface ControlVirusScanner {
 export const controlVirusScanner: CommandSpec<ControlVirusScanner> = {
   type: 'controlVirusScanner',
   schema: () => z.strictObject({ node: z.string(), action: z.enum(['start', 'stop', 'uninstall']) }),
-  place: 'Services ▸ Virus Scanner; Change or Remove Programs ▸ Virus Scanner ▸ Remove',
   prompt: 'net stop VirusScanner',
   query(world, { node, action }) {
     const result = runChecks([
@@ -52,7 +51,6 @@ export interface DisableOffloading {
 export const disableOffloading: CommandSpec<DisableOffloading> = {
   type: 'disableOffloading',
   schema: () => z.strictObject({ node: z.string() }),
-  place: 'Network Connections ▸ connection ▸ Properties ▸ Configure',
   prompt: 'netsh int ip set chimney disabled',
   query(world, { node }) {
     const result = runChecks([() => checkNodeRunning(world, node)]);

@@ -39,7 +39,6 @@ function checkButtonResponds(world: World, device: Device): CheckResult {
 export const pressPowerButton: CommandSpec<PressPowerButton> = {
   type: 'pressPowerButton',
   schema: () => singleNameCommandSchema('device'),
-  place: 'Rack room ▸ power button; wiring list ▸ Press power button',
   query(world, { device: name }) {
     const result = runChecks([
       () => checkHasPowerButton(world, name),

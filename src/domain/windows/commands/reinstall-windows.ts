@@ -53,7 +53,6 @@ export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): 
 export const reinstallWindows: CommandSpec<ReinstallWindows> = {
   type: 'reinstallWindows',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Windows Setup ▸ ENTER',
   query(world, { node }) {
     const result = runChecks([() => checkReadyForTextSetup(world, node)]);
     return result.ok ? { ...result, simSeconds: world.timing.reinstallWindowsMs / 1000 } : result;

@@ -11,7 +11,6 @@ export interface RemoveFromGroup extends GroupMembershipFields {
  */
 export const removeFromGroup: CommandSpec<RemoveFromGroup> = {
   type: 'removeFromGroup',
-  place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /delete',
   ...createGroupMembershipSpec(false),
 };

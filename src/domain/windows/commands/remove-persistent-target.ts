@@ -18,7 +18,6 @@ export const removePersistentTarget: CommandSpec<RemovePersistentTarget> = {
       node: z.string().check(z.minLength(1)),
       target: z.string().check(z.minLength(1)),
     }),
-  place: 'iSCSI Initiator ▸ Persistent Targets ▸ Remove',
   query: (world, { node, target }) =>
     runChecks([
       () => checkNodeRunning(world, node),

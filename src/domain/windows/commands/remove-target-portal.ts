@@ -14,7 +14,6 @@ export interface RemoveTargetPortal {
 export const removeTargetPortal: CommandSpec<RemoveTargetPortal> = {
   type: 'removeTargetPortal',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), address: z.string() }),
-  place: 'iSCSI Initiator ▸ Target Portals ▸ Remove',
   prompt: 'iscsicli RemoveTargetPortal <address> 3260',
   query: (world, { node, address }) =>
     runChecks([

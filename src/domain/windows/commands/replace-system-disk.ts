@@ -13,7 +13,6 @@ export interface ReplaceSystemDisk {
 export const replaceSystemDisk: CommandSpec<ReplaceSystemDisk> = {
   type: 'replaceSystemDisk',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Wiring list ▸ Replace system disk',
   query: (world, { node }) =>
     runChecks([
       () => checkNodeExists(world, node),

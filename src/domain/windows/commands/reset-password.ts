@@ -29,7 +29,6 @@ export const resetPassword: CommandSpec<ResetPassword> = {
       mustChangePassword: z.boolean(),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Active Directory Users and Computers ▸ user ▸ Reset Password',
   prompt: 'dsmod user -pwd',
   query: (world, { name, password, ...origin }) =>
     runChecks([

@@ -13,7 +13,6 @@ export interface RestartComputer {
 export const restartComputer: CommandSpec<RestartComputer> = {
   type: 'restartComputer',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Desktop ▸ Start ▸ Shut Down ▸ Restart',
   prompt: 'shutdown /r /m \\\\<node>',
   query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs + world.timing.bootMs),
   execute: (tx, { node }) => tx.ask(computerChartId(getNodeByName(tx.world, node).id), { type: 'RESTART' }),

@@ -33,7 +33,6 @@ function resolveAdapters(world: World, { node, adapters }: SetBindingOrder): rea
 export const setBindingOrder: CommandSpec<SetBindingOrder> = {
   type: 'setBindingOrder',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), adapters: z.array(z.string()) }),
-  place: 'Network Connections ▸ Advanced ▸ Advanced Settings ▸ Adapters and Bindings',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

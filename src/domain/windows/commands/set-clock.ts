@@ -18,7 +18,6 @@ const MAX_OFFSET_SECONDS = 43_200;
 export const setClock: CommandSpec<SetClock> = {
   type: 'setClock',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), aheadSeconds: z.int() }),
-  place: 'Control Panel ▸ Date and Time',
   prompt: 'time <hh:mm:ss>',
   query(world, { node, aheadSeconds }) {
     const result = runChecks([

@@ -22,7 +22,6 @@ export const setConnectionEnabled: CommandSpec<SetConnectionEnabled> = {
       adapter: z.string().check(z.minLength(1)),
       enabled: z.boolean(),
     }),
-  place: 'Network Connections ▸ connection ▸ Disable',
   query(world, command) {
     const { node, adapter, enabled } = command;
     const nic = findConnectionByAdapter(world, command);

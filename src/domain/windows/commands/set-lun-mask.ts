@@ -37,7 +37,6 @@ export const setLunMask: CommandSpec<SetLunMask> = {
       disk: z.int(),
       nodes: z.nullable(z.array(z.string().check(z.minLength(1))).check(z.maxLength(64))),
     }),
-  place: 'Rack room ▸ storage array ▸ Disks ▸ Shown to',
   query: (world, { disk, nodes }) =>
     runChecks([
       () => rejectIf(findDiskByNumber(world, disk) === undefined, 'disk.unknown', { disk }),

@@ -37,7 +37,6 @@ export const setPortalAddress: CommandSpec<SetPortalAddress> = {
       address: z.string(),
       mask: z.string(),
     }),
-  place: 'Rack room ▸ storage array ▸ iSCSI ports ▸ Address',
   query: (world, { port, address, mask }) =>
     runChecks([
       () => checkPortalConfigurable(world, port),

@@ -35,7 +35,6 @@ export const setUserProperties: CommandSpec<SetUserProperties> = {
       locked: z.optional(z.boolean()),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Active Directory Users and Computers ▸ user ▸ Properties',
   prompt: 'dsmod user',
   query: (world, { name, disabled, locked, ...origin }) =>
     runChecks([

@@ -45,7 +45,6 @@ export const setUserRight: CommandSpec<SetUserRight> = {
       account: z.string(),
       granted: z.boolean(),
     }),
-  place: 'Local Security Policy ▸ User Rights Assignment',
   prompt: 'ntrights',
   query(world, command) {
     const { node, granted } = command;

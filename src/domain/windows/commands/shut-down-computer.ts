@@ -26,7 +26,6 @@ export function validateShutdown(world: World, name: string, durationMs: number)
 export const shutDownComputer: CommandSpec<ShutDownComputer> = {
   type: 'shutDownComputer',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Desktop ▸ Start ▸ Shut Down ▸ Shut down',
   prompt: 'shutdown /s /m \\\\<node>',
   query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs),
   execute: (tx, { node }) => tx.ask(computerChartId(getNodeByName(tx.world, node).id), { type: 'SHUT_DOWN' }),

@@ -14,7 +14,6 @@ export interface ShutDownOldServer {
 export const shutDownOldServer: CommandSpec<ShutDownOldServer> = {
   type: 'shutDownOldServer',
   schema: () => z.strictObject({ node: z.string(), address: z.string() }),
-  place: 'Command Prompt',
   prompt: 'shutdown /s /m \\\\<address>',
   query: (world, { node, address }) =>
     runChecks([

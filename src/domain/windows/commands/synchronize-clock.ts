@@ -23,7 +23,6 @@ export const synchronizeClock: CommandSpec<SynchronizeClock> = {
       node: z.string().check(z.minLength(1)),
       source: z.enum(['domain', 'controller']),
     }),
-  place: 'Command Prompt',
   prompt: 'w32tm /resync; net time \\\\<controller> /set',
   query: (world, { node, source }) =>
     runChecks([

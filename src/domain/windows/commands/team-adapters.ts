@@ -53,7 +53,6 @@ export const teamAdapters: CommandSpec<TeamAdapters> = {
       adapters: z.array(z.string()).check(z.maxLength(16)),
       name: z.string(),
     }),
-  place: 'Network Connections ▸ Advanced ▸ Network Teaming',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

@@ -72,7 +72,6 @@ function checkStoreEligible(world: World, { server, storageGroup, store }: AddTo
 export const addToRecovery: CommandSpec<AddToRecovery> = {
   type: 'addToRecovery',
   schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.optional(z.string()) }),
-  place: 'Exchange System Manager ▸ Recovery Storage Group ▸ Add Database to Recover',
   query: (world, command) =>
     runChecks([
       () => checkServerManageable(world, command.node, command.server),

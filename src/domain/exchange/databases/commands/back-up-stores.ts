@@ -15,7 +15,6 @@ export interface BackUpStores extends BackupFields {
 export const backUpStores: CommandSpec<BackUpStores> = {
   type: 'backUpStores',
   schema: () => z.strictObject(backupSchemaFields()),
-  place: 'Backup ▸ Backup ▸ Microsoft Exchange Server ▸ Start Backup',
   query(world, command) {
     const result = runChecks([() => checkBackupSelection(world, command)]);
     if (!result.ok) return result;

@@ -22,7 +22,6 @@ export interface CreateRecoveryStorageGroup extends ServerRefFields {
 export const createRecoveryStorageGroup: CommandSpec<CreateRecoveryStorageGroup> = {
   type: 'createRecoveryStorageGroup',
   schema: () => z.strictObject({ ...serverRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
-  place: 'Exchange System Manager ▸ server ▸ New ▸ Recovery Storage Group',
   query: (world, { node, server, logPath, systemPath }) =>
     runChecks([
       () => checkServerManageable(world, node, server),

@@ -82,7 +82,6 @@ function replaceFiles(
 export const deleteDataFile: CommandSpec<DeleteDataFile> = {
   type: 'deleteDataFile',
   schema: () => z.strictObject(dataFileSchemaFields()),
-  place: 'Command Prompt',
   prompt: 'del <path>',
   query: (world, command) => runChecks([() => checkSource(world, command)]),
   execute(tx, command) {
@@ -158,7 +157,6 @@ export const moveDataFile: CommandSpec<MoveDataFile> = {
       copy: z.optional(z.boolean()),
       overwrite: z.optional(z.boolean()),
     }),
-  place: 'Command Prompt',
   prompt: 'move <path> <path>',
   query(world, command) {
     const result = runChecks([() => checkSource(world, command), () => checkTransfer(world, command)]);

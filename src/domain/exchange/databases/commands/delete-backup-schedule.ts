@@ -17,7 +17,6 @@ export interface DeleteBackupSchedule extends ServerRefFields {
 export const deleteBackupSchedule: CommandSpec<DeleteBackupSchedule> = {
   type: 'deleteBackupSchedule',
   schema: () => z.strictObject({ ...serverRefSchemaFields, name: z.string() }),
-  place: 'Backup ▸ Schedule Jobs ▸ Delete',
   query: (world, { node, server, name }) =>
     runChecks([
       () => checkServerManageable(world, node, server),

@@ -80,7 +80,6 @@ const describeRemoval = (group: StorageGroup, source: FileLocation) =>
 export const deleteLogFiles: CommandSpec<DeleteLogFiles> = {
   type: 'deleteLogFiles',
   schema: () => z.strictObject(logFileSchemaFields()),
-  place: 'Command Prompt',
   prompt: 'del <folder>\\E00*.log',
   query: (world, command) => runChecks([() => checkSource(world, command)]),
   unsafe(world, command) {
@@ -128,7 +127,6 @@ export const moveLogFiles: CommandSpec<MoveLogFiles> = {
       copy: z.optional(z.boolean()),
       newMask: maskSchema(),
     }),
-  place: 'Command Prompt',
   prompt: 'move <folder>\\E00*.log <folder>',
   query(world, command) {
     const known = runChecks([() => checkSource(world, command)]);

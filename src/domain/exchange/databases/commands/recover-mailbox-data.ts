@@ -49,7 +49,6 @@ function checkStores(world: World, source: LocatedStore): CheckResult {
 export const recoverMailboxData: CommandSpec<RecoverMailboxData> = {
   type: 'recoverMailboxData',
   schema: () => z.strictObject({ ...serverRefSchemaFields, store: z.string().check(z.minLength(1)) }),
-  place: 'Exchange System Manager ▸ Recovery Storage Group ▸ store ▸ Recover Mailbox Data',
   query(world, command) {
     const result = runChecks([
       () => checkServerManageable(world, command.node, command.server),

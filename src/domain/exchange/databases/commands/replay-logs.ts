@@ -81,7 +81,6 @@ export const replayLogs: CommandSpec<ReplayLogs> = {
       logFolder: z.optional(z.string()),
       databaseFolder: z.optional(z.string()),
     }),
-  place: 'Command Prompt',
   prompt: 'eseutil /r E00',
   query(world, command) {
     const { node, server, storageGroup, databaseFolder } = command;

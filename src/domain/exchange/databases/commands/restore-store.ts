@@ -117,7 +117,6 @@ export const restoreStore: CommandSpec<RestoreStore> = {
       lastRestoreSet: z.boolean(),
       mountAfterRestore: z.optional(z.boolean()),
     }),
-  place: 'Backup ▸ Restore and Manage Media ▸ Start Restore',
   query(world, command) {
     const { node, server, storageGroup, store, folder } = command;
     const known = runChecks([

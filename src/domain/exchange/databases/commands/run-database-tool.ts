@@ -134,7 +134,6 @@ export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
       path: z.optional(z.string()),
       createStream: z.optional(z.boolean()),
     }),
-  place: 'Command Prompt',
   prompt: 'eseutil /p <database>',
   query(world, command) {
     const { node, server, storageGroup, store, tool, path } = command;

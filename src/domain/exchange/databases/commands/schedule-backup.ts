@@ -27,7 +27,6 @@ export const scheduleBackup: CommandSpec<ScheduleBackup> = {
       days: z.optional(z.array(z.int().check(z.gte(0), z.lte(6))).check(z.minLength(1), z.maxLength(7))),
       followsServer: z.optional(z.boolean()),
     }),
-  place: 'Backup ▸ Backup ▸ Start Backup ▸ Schedule',
   query: (world, command) =>
     runChecks([
       () => checkBackupSelection(world, command),

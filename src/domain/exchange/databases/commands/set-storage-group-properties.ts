@@ -20,7 +20,6 @@ export interface SetStorageGroupProperties extends StorageGroupRefFields {
 export const setStorageGroupProperties: CommandSpec<SetStorageGroupProperties> = {
   type: 'setStorageGroupProperties',
   schema: () => z.strictObject({ ...storageGroupRefSchemaFields, circularLogging: z.boolean() }),
-  place: 'Exchange System Manager ▸ storage group ▸ Properties ▸ General',
   query(world, { node, server, storageGroup, circularLogging }) {
     const result = runChecks([
       () => checkServerManageable(world, node, server),

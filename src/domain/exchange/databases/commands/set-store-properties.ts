@@ -20,7 +20,6 @@ export interface SetStoreProperties extends StoreRefFields {
 export const setStoreProperties: CommandSpec<SetStoreProperties> = {
   type: 'setStoreProperties',
   schema: () => z.strictObject({ ...storeRefSchemaFields, canBeOverwritten: z.boolean() }),
-  place: 'Exchange System Manager ▸ store ▸ Properties ▸ Database',
   query: (world, { node, server, storageGroup, store }) =>
     runChecks([
       () => checkServerManageable(world, node, server),

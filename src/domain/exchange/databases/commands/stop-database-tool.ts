@@ -28,7 +28,6 @@ export const stopDatabaseTool: CommandSpec<StopDatabaseTool> = {
       node: z.string().check(z.minLength(1)),
       program: z.optional(z.enum(['eseutil', 'isinteg'])),
     }),
-  place: 'Command Prompt ▸ Ctrl+C; Task Manager ▸ End Process',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

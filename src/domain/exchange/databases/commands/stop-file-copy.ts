@@ -22,7 +22,6 @@ const listSelectedCopies = (world: World, { node, startedAt }: StopFileCopy) =>
 export const stopFileCopy: CommandSpec<StopFileCopy> = {
   type: 'stopFileCopy',
   schema: () => z.strictObject({ node: z.string().check(z.minLength(1)), startedAt: z.optional(z.int()) }),
-  place: 'Command Prompt ▸ Ctrl+C',
   query: (world, command) =>
     runChecks([
       () => checkNodeRunning(world, command.node),

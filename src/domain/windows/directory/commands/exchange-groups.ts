@@ -37,7 +37,6 @@ export const setExchangeGroupMembership: CommandSpec<SetExchangeGroupMembership>
       isMember: z.boolean(),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Active Directory Users and Computers ▸ Users ▸ Exchange group ▸ Members',
   prompt: 'dsmod group',
   query(world, command) {
     const { group, isMember } = command;

@@ -59,7 +59,6 @@ export const setPolicyUserRight: CommandSpec<SetPolicyUserRight> = {
       granted: z.boolean(),
       ...sourceComputerSchemaFields,
     }),
-  place: 'Group Policy ▸ User Rights Assignment',
   query(world, command) {
     const account = policyHolderName(world, command.account);
     const exists =
@@ -86,7 +85,6 @@ export const setPolicyUserRight: CommandSpec<SetPolicyUserRight> = {
 export const setDomainPolicy: CommandSpec<SetDomainPolicy> = {
   type: 'setDomainPolicy',
   schema: () => z.strictObject({ noLmHash: z.boolean(), ...sourceComputerSchemaFields }),
-  place: 'Group Policy ▸ Default Domain Policy ▸ Security Options',
   query: (world, command) => runChecks([() => checkDomainAdmin(world, command)]),
   execute: (tx, { noLmHash }) => tx.patchDirectory({ noLmHash }),
 };
@@ -94,7 +92,6 @@ export const setDomainPolicy: CommandSpec<SetDomainPolicy> = {
 export const refreshGroupPolicy: CommandSpec<RefreshGroupPolicy> = {
   type: 'refreshGroupPolicy',
   schema: () => singleNameCommandSchema('node'),
-  place: 'Command Prompt',
   prompt: 'gpupdate /force',
   query: (world, { node }) =>
     runChecks([
