@@ -94,9 +94,14 @@ const readWitness = (name: string, key: 'path' | 'account'): Spec<Resource, neve
 });
 
 /** The private properties that Windows Server 2003 does not have, with their defaults [GK]. */
-const addedProperties: Partial<Record<ResourceTypeName, readonly Spec<Resource, never>[]>> = {
+const addedProperties: Partial<Record<ResourceTypeName, readonly Spec<Resource, ResourcePatch>[]>> = {
   'Network Name': [
-    { name: 'DnsName', format: 'string', read: (_, { parameters }) => parameters.networkName ?? '' },
+    {
+      name: 'DnsName',
+      format: 'string',
+      read: (_, { parameters }) => parameters.networkName ?? '',
+      write: (networkName: string) => ({ parameters: { networkName } }),
+    },
     storedDword('HostRecordTTL', 1_200),
     storedDword('RegisterAllProvidersIP', 0, 1),
     storedDword('PublishPTRRecords', 0, 1),

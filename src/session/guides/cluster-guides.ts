@@ -18,7 +18,7 @@ import {
 } from '#domain/selectors';
 import { whileOffline } from '../repairs/procedure.ts';
 import { moveQuorumTo, selectQuorum } from '../repairs/quorum-repairs.ts';
-import { type Guide, inPlace, onNode, type StepContext, when } from './guide.ts';
+import { type Guide, inPlace, onNode, type StepContext } from './guide.ts';
 import { resourceGuides } from './resource-guides.ts';
 
 export const hasCluster = ({ cluster }: World): boolean => cluster !== null;
@@ -81,8 +81,6 @@ export const clusterGuides = {
         ...command,
         password: findClusterServiceAccount(world)?.password ?? command.password,
       }),
-      powerShell: ({ node }) => `Add-ClusterNode ${node}`,
-      runsOnMember: true,
     },
     pauseNode: onNode,
     resumeNode: { ...onNode, isDone: (world, { node }) => findNodeByName(world, node)?.paused === false },
@@ -91,17 +89,13 @@ export const clusterGuides = {
       isDone: isNodeUp,
       otherPlace: ({ switches }) => switches !== undefined && 'command-prompt',
       task: ({ switches = '' }) => startTasks.get(switches.replace(/[ :].*/, '').toLowerCase() as '') ?? null,
-      lines: ({ switches = '' }) => [`net start clussvc ${switches}`.trim()],
     },
-    stopClusterService: { ...onNode, lines: () => ['net stop clussvc'] },
+    stopClusterService: onNode,
     evictNode: {
       ...onNode,
       isDone: (world, { node }) => findNodeByName(world, node)?.clusterMember === false,
     },
-    renameCluster: {
-      lines: ({ name }) => [`cluster /rename:${name}`],
-      powerShell: ({ name }) => `(Get-Cluster).Name = "${name}"`,
-    },
+    renameCluster: {},
     setNetworkProperties: {
       identity: ['role'],
       objects: ({ network }) => [network],
@@ -150,12 +144,6 @@ export const clusterGuides = {
         properties.some(({ name, value }) => name === 'HangRecoveryAction' && value !== 0)
           ? 'hangDetection'
           : null,
-      lines: ({ object, properties }) =>
-        when(
-          object.kind === 'cluster' &&
-            properties.every(({ scope, value }) => scope === 'common' && typeof value === 'number'),
-          `cluster /prop ${properties.map(({ name, value }) => `${name}=${value}`).join(' ')}`,
-        ),
     },
     stopResourceService: {},
     cleanUpNode: onNode,

@@ -10,17 +10,20 @@ import {
   getHostName,
   getLogPrefix,
   hasExchangeServicePack,
-  listLogFiles,
   RECOVERY_GROUP_NAME,
   rows,
   sameName,
 } from '#domain/selectors';
 import { issue } from '../repairs/procedure.ts';
-import { type Guide, inPlace, onNode, quote, when } from './guide.ts';
+import { type Guide, inPlace, onNode } from './guide.ts';
+import { cmd } from './lines/quoting.ts';
 
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('\\'));
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('\\'));
 
-function findLogs(world: World, { server, storageGroup }: CommandOf<'moveLogFiles'>) {
+export function findLogs(
+  world: World,
+  { server, storageGroup }: Pick<CommandOf<'moveLogFiles'>, 'server' | 'storageGroup'>,
+) {
   const evs = findEvsByName(world, server);
   const group = evs && findStorageGroupByName(evs, storageGroup);
   return group && { group, prefix: getLogPrefix(evs, group), checkpoint: getCheckpointLog(world, group) };
@@ -51,9 +54,7 @@ export function findFolderLine(world: World, command: Command): string | null {
     logPath,
     ...stores.map(({ database }) => parentOf(database)),
   ]);
-  return folder.startsWith('\\\\') || used.some((one) => sameName(one, folder))
-    ? null
-    : `md ${quote(folder)}`;
+  return folder.startsWith('\\\\') || used.some((one) => sameName(one, folder)) ? null : cmd`md ${folder}`;
 }
 
 const moveLogFiles = {
@@ -69,18 +70,6 @@ const moveLogFiles = {
       folder: command.folder ?? group?.logPath ?? '',
       checkpoint: formatLogFileName(prefix, checkpoint, 0),
     };
-  },
-  /** A wildcard selects the committed logs only if the checkpoint is in the current log, which has no number. */
-  lines(command, world) {
-    const { logs, folder, destination, copy } = command;
-    const found = findLogs(world, command);
-    if (found === undefined || typeof logs !== 'string') return [];
-    const isCommitted = found.checkpoint === listLogFiles(world, found.group).at(-1)?.[1];
-    const files = `${folder ?? found.group.logPath}\\${found.prefix}${logs === 'all' ? '' : '0'}*.log`;
-    return when(
-      logs === 'all' || isCommitted,
-      `${copy ? 'copy' : 'move'} ${quote(files)} ${quote(destination)}`,
-    );
   },
 } satisfies Guide<CommandOf<'moveLogFiles'>>;
 
@@ -138,12 +127,8 @@ export const exchangeGuides = {
       adapt: onHost,
       task: ({ path }) => (/\.edb$/i.test(path) ? 'moveDatabaseFiles' : 'moveDataFile'),
       values: ({ destination }) => ({ folder: parentOf(destination) }),
-      // A database moves together with its streaming file.
-      lines: ({ path, destination, copy }) => [
-        `${copy ? 'copy' : 'move'} ${quote(path.replace(/\.edb$/i, '.*'))} ${quote(parentOf(destination))}`,
-      ],
     },
-    deleteDataFile: { adapt: onHost, lines: ({ path }) => [`del ${quote(path)}`] },
+    deleteDataFile: { adapt: onHost },
     runDatabaseTool: {},
     replayLogs: {},
     stopDatabaseTool: {},

@@ -50,7 +50,7 @@ export type TextValues = Readonly<Record<string, string | number>>;
 /** The empty string keeps the literal type of each key, from which `TaskKey` is derived. */
 type Key = '' | (string & {});
 
-/** Everything that Help, the coach and the findings know about one type of command. See ADR 0047. */
+/** What Help, the coach and the findings know about a type of command, besides its lines. See ADR 0047. */
 export interface Guide<C extends Command = Command> {
   // When two commands are the same action
 
@@ -95,15 +95,6 @@ export interface Guide<C extends Command = Command> {
   values?(command: C, world: World): TextValues;
   /** Returns the numeric properties that it sets, under their Windows names. */
   properties?(command: C): Properties;
-
-  // Its command line
-
-  /** Returns the lines for Command Prompt, in order. */
-  lines?(command: C, world: World): readonly string[];
-  /** Returns the line for PowerShell. `lines` means that there is no cmdlet, and PowerShell runs the same programs. */
-  readonly powerShell?: 'lines' | { line(command: C): string | undefined }['line'];
-  /** Whether it needs a connection to the cluster, which the node that it names may lack. */
-  readonly runsOnMember?: true;
 }
 
 export type Guides = { readonly [T in CommandType]?: Guide<CommandOf<T>> };
@@ -116,18 +107,3 @@ export const inPlace = <const G extends Guides>(place: CommandPlace | null, guid
 
 /** The guide of a command whose `node` is what it changes, and not merely where the console runs. */
 export const onNode = { objects: ({ node }: { readonly node: string }) => [node] };
-
-export const when = (condition: boolean, line: string): readonly string[] => (condition ? [line] : []);
-/** Quotes an argument for Command Prompt. */
-export const quote = (text: string): string => (/[\s,]/.test(text) ? `"${text}"` : text);
-/** Quotes an argument for PowerShell. */
-export const quoteName = (name: string): string => (/^[\w-]+$/.test(name) ? name : `"${name}"`);
-export const listNames = (names: readonly string[] = []): string => names.map(quoteName).join(',');
-/** Formats an optional PowerShell parameter or switch, with its leading space. */
-export const optional = (name: string, value: string | boolean | undefined): string =>
-  value ? ` -${name}${value === true ? '' : ` ${value}`}` : '';
-/** Formats a PowerShell assignment to each property that has a value. */
-export const assign = (object: string, properties: Properties) =>
-  Object.entries(properties).flatMap(([name, value]) =>
-    value === undefined ? [] : `(${object}).${name} = ${value}`,
-  );

@@ -1,12 +1,12 @@
 import type { Command, CommandType, World } from '#domain';
-import { getGenerationRules } from '#domain/selectors';
 import { clusterGuides } from './cluster-guides.ts';
 import { exchangeGuides } from './exchange-guides.ts';
 import { failoverGuides } from './failover-guides.ts';
 import type { CommandPlace, Guide, TextValues } from './guide.ts';
 import { roomGuides } from './room-guides.ts';
-import { findAdminNode, findOwnNode } from './targets.ts';
 import { windowsGuides } from './windows-guides.ts';
+
+export { type CommandLines, findCommandLines } from './lines/command-lines.ts';
 
 const guides = {
   ...roomGuides,
@@ -82,24 +82,4 @@ export function toTask(world: World, command: Command): Task {
     .flatMap(([name, value]) => (value === undefined ? [] : `${name} = ${value}`))
     .join(', ');
   return { command, key, values: { ...values?.(command, world), ...(settings && { settings }) } };
-}
-
-/** The lines that issue a command, in order, and the server on which to type them. */
-export interface CommandLines {
-  readonly shell: 'cmd' | 'powershell';
-  readonly node: string;
-  readonly lines: readonly string[];
-}
-
-/** Returns null if no command line does the whole command. `world` is the state just before the command. */
-export function findCommandLines(world: World, command: Command): CommandLines | null {
-  const shell = getGenerationRules(world).shell === 'powershell' ? 'powershell' : 'cmd';
-  const guide = getGuide(command);
-  const lines =
-    shell === 'cmd' || guide.powerShell === 'lines'
-      ? (guide.lines?.(command, world) ?? [])
-      : [guide.powerShell?.(command) || []].flat();
-  const own = findOwnNode(world, command);
-  const node = guide.runsOnMember ? findAdminNode(world, own) : own;
-  return lines.length > 0 && node !== '' ? { shell, node, lines } : null;
 }

@@ -12,7 +12,7 @@ import {
   rows,
 } from '#domain/selectors';
 import { changeGroup, getGroupOfResource, whileOffline } from '../repairs/procedure.ts';
-import { assign, type Guide, type Guides, listNames, optional, quote, quoteName, when } from './guide.ts';
+import type { Guide, Guides } from './guide.ts';
 
 /** Whether a list of node IDs has the wanted names in order. A list that the command leaves out matches. */
 const hasNodes = (world: World, ids: readonly NodeId[], wanted: readonly string[] | undefined): boolean =>
@@ -103,20 +103,7 @@ const setGroupProperties = {
     if (others.persistentState === true) return 'persistentState';
     return (others.failoverThreshold ?? others.failoverPeriodHours) === undefined ? null : 'failoverPolicy';
   },
-  lines: ({ group, antiAffinityClasses: classes, persistentState: state }) =>
-    [
-      ...when(classes !== undefined, `AntiAffinityClassNames="${classes?.join('","')}"`),
-      ...when(typeof state === 'boolean', `PersistentState=${Number(state)}`),
-    ].map((property) => `cluster group ${quote(group)} /prop ${property}`),
   properties: getFailoverProperties,
-  powerShell: ({ group, preferredOwners: owners = [], ...command }) =>
-    [
-      ...when(
-        owners.length > 0,
-        `Set-ClusterOwnerNode -Group ${quoteName(group)} -Owners ${listNames(owners)}`,
-      ),
-      ...assign(`Get-ClusterGroup ${quoteName(group)}`, getFailoverProperties(command)),
-    ].join('; '),
 } satisfies Guide<CommandOf<'setGroupProperties'>>;
 
 const setResourceProperties = {
@@ -146,13 +133,6 @@ const setResourceProperties = {
     IsAlivePollInterval: command.isAliveMs,
     PendingTimeout: command.pendingTimeoutMs,
   }),
-  lines: ({ resource, maintenance }) =>
-    when(
-      maintenance !== undefined,
-      `cluster resource ${quote(resource)} /maint:${maintenance ? 'on' : 'off'}`,
-    ),
-  powerShell: ({ resource, possibleOwners: owners }) =>
-    owners && `Set-ClusterOwnerNode -Resource ${quoteName(resource)} -Owners ${listNames(owners)}`,
 } satisfies Guide<CommandOf<'setResourceProperties'>>;
 
 export const resourceGuides = {
@@ -163,18 +143,15 @@ export const resourceGuides = {
   onlineGroup: {
     isDone: isGroupIn('Online'),
     effect: 'retry',
-    powerShell: ({ group }) => `Start-ClusterGroup ${quoteName(group)}`,
   },
   offlineGroup: {
     isDone: isGroupIn('Offline'),
     needsIdleCluster: true,
-    powerShell: ({ group }) => `Stop-ClusterGroup ${quoteName(group)}`,
   },
   moveGroup: {
     isDone: (world, { group, to }) => findGroupByName(world, group)?.owner === findNodeByName(world, to)?.id,
     needsIdleCluster: true,
     task: ({ to }) => (to === '' ? 'moveGroupAway' : 'moveGroup'),
-    powerShell: ({ group, to }) => `Move-ClusterGroup ${quoteName(group)}${optional('Node', to)}`,
   },
   createResource,
   deleteResource: { isDone: (world, { resource }) => findResourceByName(world, resource) === undefined },
@@ -191,12 +168,10 @@ export const resourceGuides = {
   onlineResource: {
     isDone: isResourceIn('Online'),
     effect: 'retry',
-    powerShell: ({ resource }) => `Start-ClusterResource ${quoteName(resource)}`,
   },
   // A failed resource cannot be taken offline, and can be changed or deleted as it is.
   offlineResource: {
     isDone: isResourceIn('Offline', 'Failed'),
-    powerShell: ({ resource }) => `Stop-ClusterResource ${quoteName(resource)}`,
   },
   failResource: {},
   addRegistryCheckpoint: {},

@@ -119,7 +119,6 @@ export const roomGuides = {
       ...rollingUpdateStep,
       task: ({ node }, world) =>
         getUpdateStatus(world, node) === 'pendingRestart' ? 'completeUpdate' : 'restartComputer',
-      powerShell: ({ node }) => `Restart-Computer ${node} -Force`,
     },
     installWindows: {
       ...onNode,

@@ -1,41 +1,9 @@
 // The commands for a server's connections, disks, services and load balancing.
 import type { CommandOf, World } from '#domain';
-import {
-  findNodeByName,
-  getControllerName,
-  listDomainControllers,
-  listRespondingControllers,
-  rows,
-  sameName,
-  serviceRows,
-} from '#domain/selectors';
+import { findNodeByName, rows, sameName, serviceRows } from '#domain/selectors';
 import { directoryGuides } from './directory-guides.ts';
-import { inPlace, onNode, quote, when } from './guide.ts';
+import { inPlace, onNode } from './guide.ts';
 import { findConnection } from './targets.ts';
-
-/** Each `netsh` line changes one group of settings, so a group that is already correct gets none. */
-function formatAddresses(command: CommandOf<'configureConnection'>, world: World) {
-  const { address, mask, gateway, dns, registerInDns } = command;
-  const nic = findConnection(world, command);
-  const name = `name=${quote(nic?.name ?? command.name)}`;
-  const route = gateway === '' ? 'none' : `${gateway} gwmetric=1`;
-  const [preferred = 'none', ...alternates] = dns;
-  const addressLine = `netsh interface ip set address ${name} source=static addr=${address} mask=${mask} gateway=${route}`;
-  const dnsLines = [
-    `netsh interface ip set dns ${name} source=static addr=${preferred} register=${registerInDns ? 'primary' : 'none'}`,
-    ...alternates.map((server) => `netsh interface ip add dns ${name} addr=${server}`),
-  ];
-  const hasAddress = nic?.address === address && nic.mask === mask && nic.gateway === gateway;
-  const hasDns = nic?.dns.join() === dns.join() && nic.registerInDns === registerInDns;
-  return [...when(!hasAddress || hasDns, addressLine), ...(hasDns ? [] : dnsLines)];
-}
-
-function formatClock({ node, source }: CommandOf<'synchronizeClock'>, world: World) {
-  if (source === 'domain') return ['w32tm /resync'];
-  const reachable = listRespondingControllers(world, undefined, findNodeByName(world, node)?.id ?? 'node:');
-  const controllers = [...reachable, ...listDomainControllers(world)].slice(0, 1);
-  return controllers.map((controller) => `net time \\\\${getControllerName(world, controller)} /set`);
-}
 
 function findService({ node, service }: CommandOf<'setServiceStartType'>, world: World) {
   const computer = findNodeByName(world, node);
@@ -44,7 +12,6 @@ function findService({ node, service }: CommandOf<'setServiceStartType'>, world:
 
 const findDisk = (world: World, disk: number) => rows(world, 'disk').find(({ number }) => number === disk);
 
-const startTypeNames = { automatic: 'auto', manual: 'demand', disabled: 'disabled' };
 const nlbHostTasks = {
   start: 'startNlbHost',
   stop: 'stopNlbHost',
@@ -80,15 +47,9 @@ export const windowsGuides = {
       },
       task: ({ gateway, dns }) => (gateway === '' && dns.length === 0 ? 'privateAddress' : 'publicAddress'),
       values: (command, world) => ({ connection: findConnection(world, command)?.name ?? command.name }),
-      lines: formatAddresses,
-      powerShell: 'lines',
     },
     setConnectionEnabled: {
       task: ({ enabled }) => (enabled ? 'enableConnection' : null),
-      lines: (command, world) => [
-        `netsh interface set interface name=${quote(findConnection(world, command)?.name ?? '')} admin=${command.enabled ? 'enabled' : 'disabled'}`,
-      ],
-      powerShell: 'lines',
     },
     setBindingOrder: {},
     teamAdapters: {},
@@ -131,12 +92,8 @@ export const windowsGuides = {
         return findService(command, world)?.startType === 'automatic' ? 'manualService' : 'enableService';
       },
       values: (command, world) => ({ catalogId: findService(command, world)?.catalogId ?? '' }),
-      lines: ({ service, startType }) => [`sc config ${service} start= ${startTypeNames[startType]}`],
     },
-    setServicePassword: {
-      ...onNode,
-      lines: ({ password }) => [`sc config clussvc password= ${quote(password)}`],
-    },
+    setServicePassword: onNode,
     controlVirusScanner: {
       otherPlace: ({ action }) => action === 'uninstall' && 'add-remove-programs',
       assumes: { action: 'uninstall' },
@@ -148,17 +105,16 @@ export const windowsGuides = {
     extendVolume: {},
     createPartition: {},
     stopVolumeCheck: {},
-    writeDiskSignature: { lines: ({ disk, signature }) => [`dumpcfg /s ${signature} ${disk}`] },
-    synchronizeClock: { ...onNode, lines: formatClock, powerShell: 'lines' },
+    writeDiskSignature: {},
+    synchronizeClock: onNode,
     deleteRegistryValue: {
       task: ({ name }) => (sameName(name, 'ForceQuorum') ? 'deleteForceQuorum' : null),
-      lines: ({ key, name }) => when(name !== '', `reg delete ${quote(key)} /v ${quote(name)} /f`),
     },
     setRegistryValue: {},
-    shutDownOldServer: { lines: ({ address }) => [`shutdown /s /m \\\\${address}`] },
-    disableOffloading: { lines: () => ['netsh interface ip set chimney disabled'] },
-    restartIis: { lines: () => ['iisreset'] },
-    controlNlbPort: { assumes: { action: 'enable' }, lines: ({ action, port }) => [`nlb ${action} ${port}`] },
+    shutDownOldServer: {},
+    disableOffloading: {},
+    restartIis: {},
+    controlNlbPort: { assumes: { action: 'enable' } },
   }),
   ...inPlace('nlb-manager', {
     createNlbCluster: {},
@@ -169,7 +125,6 @@ export const windowsGuides = {
     controlNlbHost: {
       identity: ['node', 'action'],
       task: ({ action }) => nlbHostTasks[action],
-      lines: ({ action }) => [`nlb ${action}`],
     },
     setNlbPortRules: {},
     setNlbHostPort: {},

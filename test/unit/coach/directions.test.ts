@@ -80,9 +80,9 @@ const typedRepairs: readonly Command[] = [
   {
     type: 'setUserProperties',
     name: account,
-    passwordNeverExpires: true,
-    mustChangePassword: false,
-    disabled: false,
+    passwordNeverExpires: false,
+    mustChangePassword: true,
+    disabled: true,
   },
   { type: 'changeComputerObject', name: 'EVS1', action: 'enable' },
   { type: 'setExchangeGroupMembership', group: 'Exchange Domain Servers', member: 'NODE2', isMember: true },

@@ -59,27 +59,30 @@ function describeConsolePath(path: ConsolePath): Directions {
 
 /** Adds the sentences that lead to a place, where the task's own directions begin. */
 function withOpening(world: World, command: Command, place: CommandPlace, how: string): string {
-  const line = findFolderLine(world, command);
   const sentences = [
     place === 'deviceSettings' &&
       t('coach:openSettings', { device: findCommandDevice(world, command)?.name ?? '' }),
     isConsole(place) &&
       summarizeLaunch({ node: findConsoleNode(world, command, place), console: place }).what,
     place === 'cluster-administrator' && t('coach:connectIfAsked'),
-    line !== null && t('coach:prompt.folder', { line }),
     how,
   ];
   return sentences.filter(Boolean).join(' ');
 }
 
 function describeLine(line: string, index: number): string {
+  if (line.startsWith('md ')) return t('coach:prompt.folder', { line });
   const sentence = t(index === 0 ? 'coach:prompt.first' : 'coach:prompt.next', { line });
   // Unlike the other programs, `adrestore` has no switch that skips its question.
   return line.startsWith('adrestore') ? `${sentence} ${t('coach:prompt.confirm')}` : sentence;
 }
 
-export const describePowerShellLines = ({ node, lines }: CommandLines): string =>
-  t('coach:runLine', { node, line: lines.join('; ') });
+/** Joins the statements, except for `diskpart`, which reads the lines that follow it. */
+export function describePowerShellLines({ node, lines }: CommandLines): string {
+  const [line = '', ...others] = lines[0] === 'diskpart' ? lines : [lines.join('; ')];
+  const next = others.map((one) => t('coach:prompt.next', { line: one }));
+  return [t('coach:runLine', { node, line }), ...next].join(' ');
+}
 
 /** Returns null if the level offers no way to issue a command, or if Help does not propose it for any built-in level. */
 export function describeDirections(world: World, command: Command, tools?: Tools): Directions | null {
@@ -93,8 +96,11 @@ export function describeDirections(world: World, command: Command, tools?: Tools
   const path = findConsolePath(world, command);
   if (path !== null) return describeConsolePath(path);
   const written = describeTaskPart(toTask(world, command), 'how', translate);
-  if (written !== '')
-    return { how: withOpening(world, command, place, written), values: listTaskValues(world, command) };
+  if (written !== '') {
+    const line = findFolderLine(world, command);
+    const how = line === null ? written : `${t('coach:prompt.folder', { line })} ${written}`;
+    return { how: withOpening(world, command, place, how), values: listTaskValues(world, command) };
+  }
   const action = findRoomControl(command)?.describe?.(command, world);
   if (!action) return null;
   const isOnRack = place === 'rack' || command.type === 'installPart';

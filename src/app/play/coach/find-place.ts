@@ -32,10 +32,10 @@ const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
 /** Returns where to issue a command, or null if the level offers no way to issue it. */
 export function findPlace(world: World, command: Command, tools?: Tools): CommandPlace | null {
   const shell = findCommandLines(world, command)?.shell;
-  if (shell === 'powershell') return 'powershell';
+  const usual = getUsualPlace(command);
+  if (shell === 'powershell' && usual !== 'rack') return 'powershell';
   if (command.type === 'callTechnician' && findTechnicianCallOption(world, command) === undefined)
     return null;
-  const usual = getUsualPlace(command);
   if (usual === null || !isConsole(usual)) return usual;
   if (getGenerationRules(world).isServerCore) return usual === 'powershell' ? usual : null;
   const hasLines = isOffered(world, 'command-prompt', tools) && shell !== undefined;

@@ -259,7 +259,7 @@ export const createCluster: CommandSpec<CreateCluster> = {
       minimum: z.optional(z.boolean()),
       ...sourceComputerSchemaFields,
     }),
-  prompt: 'cluster /create /ipaddr:<address> /user:<account> /pass:<password>',
+  prompt: 'cluster /cluster:<name> /create /ipaddr:<address> /user:<account> /pass:<password>',
   query(world, command) {
     const result = checkNoRunningJob(world, command.node) ?? validateCreateCluster(world, command);
     if (!result.ok) return result;

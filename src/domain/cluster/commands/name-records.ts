@@ -76,7 +76,7 @@ export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> 
 export const deleteWinsMapping: CommandSpec<NameRecordCommand<'deleteWinsMapping'>> = {
   type: 'deleteWinsMapping',
   schema,
-  prompt: 'netsh wins server delete name Name=<name>',
+  prompt: 'netsh wins server \\\\<server> delete name Name=<name> EndChar=<suffix>',
   query: (world, { node, name }) =>
     runChecks([
       () => checkNameServerReachable(world, node),

@@ -46,20 +46,27 @@ const onServer = (command: NetshCommand): NetshCommand => ({
     canReachDomainController(world, node.id) ? command.run(world, node, values) : failWith('wins.noServer'),
 });
 
-/** Defines a command that takes a name. `EndChar` is accepted, but a name's records are not distinguished. */
-const onName = (run: (world: World, node: string, name: string) => ReturnType<NetshCommand['run']>) =>
+/** Defines a command that takes a name. Its records are not distinguished by `EndChar`. */
+const onName = (
+  run: (world: World, node: string, name: string, suffix: string) => ReturnType<NetshCommand['run']>,
+) =>
   onServer({
     tags: ['name', 'endchar'],
     complete: (world) => listWinsRecords(world).map(({ name }) => `Name=${name}`),
-    run: (world, node, { name = '' }) =>
+    run: (world, node, { name = '', endchar = '' }) =>
       name === ''
         ? outputResponse([line('netsh.badValues'), line('help.netsh')], 1)
-        : run(world, node.name, name),
+        : run(world, node.name, name, endchar),
   });
 
 /** The commands that manage the WINS database, keyed by the words that select them. */
 export const winsCommands: Readonly<Record<string, NetshCommand>> = {
-  'wins server delete name': onName((_, node, name) => submit([{ type: 'deleteWinsMapping', node, name }])),
+  'wins server delete name': onName((world, node, name, suffix) => {
+    // A mapping is deleted as a whole, so its Messenger and Server records may already be gone.
+    const isGone =
+      /^(03|20)$/.test(suffix) && !listStaticWinsMappings(world).some((one) => sameName(one.name, name));
+    return submit(isGone ? [] : [{ type: 'deleteWinsMapping', node, name }]);
+  }),
   'wins server show database': onServer({
     tags: ['servers'],
     run: (world) => outputResponse(recordTable(listWinsRecords(world))),
