@@ -92,6 +92,7 @@ const completeSections = [
 
 const models = [
   'server-2u',
+  'server-2u-3nic',
   'server-2u-scsi',
   'server-2u-pci',
   'server-1u',

@@ -297,6 +297,7 @@ export {
 
 // A year in production
 
+export type { Generation } from './core/generation.ts';
 export { migrateEventId } from './engine/version-16/event-ids.ts';
 export { migrateSettings, toPropertySettings } from './engine/version-16/settings.ts';
 export {

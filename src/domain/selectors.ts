@@ -2,7 +2,13 @@
 
 // World tables and statecharts
 
-export { isValidMask, isValidUnicastAddress, networkAddress } from './core/addresses.ts';
+export {
+  addressToBits,
+  bitsToAddress,
+  isValidMask,
+  isValidUnicastAddress,
+  networkAddress,
+} from './core/addresses.ts';
 export {
   chartStatePath,
   clusterServiceChartId,
@@ -635,6 +641,7 @@ export {
 export { countNeededVotes, countTotalVotes } from './cluster/dynamic-quorum/vote-table.ts';
 export {
   canAccessWitness,
+  FIRST_STORAGE_KEY,
   getStorageAccessKey,
   hasWitnessShare,
   STORAGE_ACCOUNT_NAME,

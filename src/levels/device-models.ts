@@ -54,6 +54,17 @@ export const deviceModels = {
     uplink: false,
     ports: [...networkCards, ...numberedPorts('hba', 2, 'fc', 'HBA'), ...twoSupplies],
   },
+  // The third adapter can be teamed with the first.
+  'server-2u-3nic': {
+    deviceKind: 'server',
+    heightUnits: 2,
+    uplink: false,
+    ports: [
+      ...numberedPorts('nic', 3, 'rj45', 'NIC'),
+      ...numberedPorts('hba', 2, 'fc', 'HBA'),
+      ...twoSupplies,
+    ],
+  },
   'server-2u-scsi': {
     deviceKind: 'server',
     heightUnits: 2,

@@ -1,5 +1,19 @@
 export { applyCausesToTexts, type CauseText, getCauseText, withoutPendingFixes } from './cause-text.ts';
 export type { ChapterId } from './chapters.ts';
+export {
+  completeDescription,
+  type DescribedCluster,
+  type DescribedNode,
+  type DescribedService,
+  getDefaultServiceName,
+  type NamedHost,
+} from './cluster/complete-description.ts';
+export {
+  type ClusterDescription,
+  descriptionLimits,
+  quorumsByGeneration,
+} from './cluster/description-schema.ts';
+export { parseClusterDescription } from './cluster/parse-description.ts';
 export { type ColleagueMistakeRef, findMistakeText, withMistakeHints } from './colleague-text.ts';
 export { compileLevel } from './compile-level.ts';
 export { compileSteps } from './compile-script.ts';

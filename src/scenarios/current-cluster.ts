@@ -1,7 +1,7 @@
-import { getStorageAccessKey, STORAGE_ACCOUNT_NAME } from '#domain/selectors';
+import { formFailoverCluster, setRemoteWitness } from '#session';
 import type { InitialState } from './given-schema.ts';
 import { type LabBuilder, quorumLetter } from './lab-builder.ts';
-import { witnessShare } from './lab-directory.ts';
+import { describeLab } from './lab-directory.ts';
 import { ISCSI_NETWORK_NAME } from './lab-setup.ts';
 import { groupPropertiesCommand } from './properties.ts';
 import type { Validator } from './validator.ts';
@@ -70,13 +70,7 @@ export function validateGeneration(given: InitialState, validator: Validator): v
 export function buildCurrentCluster(builder: LabBuilder): void {
   const nodes = builder.plan.nodes.slice(0, builder.plan.members);
   if (nodes.length === 0) return;
-  builder.submitWhenAllowed({
-    type: 'createFailoverCluster',
-    cluster: 'CLUSTER',
-    nodes,
-    address: '10.1.0.200',
-    noStorage: true,
-  });
+  builder.submitWhenAllowed({ ...formFailoverCluster(describeLab({ nodes })), noStorage: true });
   builder.awaitOnline('Cluster Group');
   if (builder.plan.storage === 'iscsi')
     builder.submitWhenAllowed({
@@ -92,12 +86,11 @@ export function buildCurrentCluster(builder: LabBuilder): void {
 export function buildWitness(builder: LabBuilder, given: InitialState): void {
   const { witness } = getGivenQuorum(given);
   if (typeof witness !== 'string') return;
-  const choices = {
-    disk: { kind: 'disk', resource: WITNESS_DISK },
-    share: { kind: 'share', path: witnessShare },
-    cloud: { kind: 'cloud', account: STORAGE_ACCOUNT_NAME, accessKey: getStorageAccessKey(builder.world) },
-  } as const;
-  builder.submitWhenAllowed({ type: 'setWitness', witness: choices[witness] });
+  builder.submitWhenAllowed(
+    witness === 'disk'
+      ? { type: 'setWitness', witness: { kind: 'disk', resource: WITNESS_DISK } }
+      : setRemoteWitness({ ...describeLab({}), quorum: witness }),
+  );
 }
 
 export function buildFileServers(builder: LabBuilder, { fileServers = [] }: InitialState): void {

@@ -1,4 +1,4 @@
-import type { Command, CommandOf, CommandResult, Reason, ResourceTypeName, World, WorldSetup } from '#domain';
+import type { Command, CommandResult, Reason, ResourceTypeName, World, WorldSetup } from '#domain';
 import {
   findGroupByName,
   findNodeByName,
@@ -14,13 +14,21 @@ import {
   sameName,
 } from '#domain/selectors';
 import { HOUR_MS } from '#kernel';
-import { type ScriptTarget, simulateUntil } from '#session';
+import {
+  configurePrivateConnection,
+  configurePublicConnection,
+  createDomainSetup,
+  formatDisk,
+  formCluster,
+  installExchange,
+  type ScriptTarget,
+  simulateUntil,
+} from '#session';
 import { getDefaultParameters } from './default-parameters.ts';
 import type { GivenResource } from './given-schema.ts';
-import { listLabControllers, witnessShare } from './lab-directory.ts';
+import { describeLab, witnessShare } from './lab-directory.ts';
 import {
   getAdapterPortForNetwork,
-  getHostAddressAndMask,
   getPublicNetworkName,
   ISCSI_NETWORK_NAME,
   ISCSI_PORTAL_ADDRESS,
@@ -29,13 +37,9 @@ import {
 } from './lab-setup.ts';
 import { configureResourceCommands } from './properties.ts';
 
-const account = { name: 'svc-cluster', password: 'Heart-8eat' };
 export const quorumLetter = 'Q';
 /** The drive letters available for shared data disks. Local drives and the quorum's letter are excluded. */
 const letters = [...'EFGHIJKLMNOPRSTUVWXYZ'];
-
-/** The Cluster service account password. */
-export const servicePassword = account.password;
 
 /** A simulated environment in a scenario's initial state, at time 0. */
 export interface ScenarioLab {
@@ -90,52 +94,30 @@ export class LabBuilder {
       for (const network of networks) this.submitWhenAllowed(this.#connection(node, index + 1, network));
     if (this.plan.storage === 'iscsi')
       for (const [index, node] of nodes.entries()) this.#logOnToArray(node, index + 1);
-    this.submitWhenAllowed({
-      type: 'createUser',
-      ...account,
-      displayName: 'Cluster Service',
-      passwordNeverExpires: true,
-      mustChangePassword: false,
-    });
+    for (const { mailbox: _, ...account } of createDomainSetup(describeLab(this.plan), []).accounts)
+      this.submitWhenAllowed({ type: 'createUser', ...account });
     const [first = ''] = nodes;
     for (let disk = 1; disk <= disks; disk += 1) {
       const letter = disk === 1 ? quorumLetter : (letters[disk - 2] ?? '');
-      this.submitWhenAllowed({ type: 'initialiseDisk', node: first, disk });
-      this.submitWhenAllowed({
-        type: 'formatVolume',
-        node: first,
-        disk,
-        fileSystem: 'NTFS',
-        label: letter,
-        letter,
-      });
+      for (const command of formatDisk(first, disk, letter, letter)) this.submitWhenAllowed(command);
       this.waitForJobs(first);
     }
   }
 
-  /**
-   * Creates the cluster on the first node and adds the others in order, which determines their node IDs
-   * (N-31).
-   */
+  /** Creates the cluster, and waits for each node before it adds the next. */
   buildCluster(): void {
     const { quorum } = this.plan;
-    const [first, ...others] = this.#members;
+    const quorumDisk =
+      quorum === 'disk' ? quorumLetter : quorum === 'mns' ? 'Majority Node Set' : 'Local Quorum';
+    const [first, ...others] = formCluster(describeLab({ nodes: this.#members }), quorumDisk);
     if (first === undefined) return;
-    this.submitWhenAllowed({
-      type: 'createCluster',
-      node: first,
-      cluster: 'CLUSTER',
-      domain: 'corp.example',
-      address: '10.1.0.200',
-      account: account.name,
-      password: account.password,
-      quorumDisk: quorum === 'disk' ? quorumLetter : quorum === 'mns' ? 'Majority Node Set' : 'Local Quorum',
-    });
-    this.waitForJobs(first);
+    this.submitWhenAllowed(first);
+    this.waitForJobs(first.node);
     if (this.plan.storage === 'iscsi')
       this.submitWhenAllowed({ type: 'setNetworkProperties', network: ISCSI_NETWORK_NAME, role: 'disabled' });
-    for (const node of others) {
-      this.submitWhenAllowed({ type: 'addNode', node, password: account.password });
+    for (const command of others) {
+      const { node } = command;
+      this.submitWhenAllowed(command);
       this.waitForJobs(node);
       this.waitUntil(`node ${node} is Up`, () => this.stateOf(node) === 'Up');
     }
@@ -163,7 +145,7 @@ export class LabBuilder {
     this.submitWhenAllowed({ type: 'onlineGroup', group: 'Cluster Group' });
     this.awaitOnline('Cluster Group');
     for (const node of this.#members) {
-      this.submitWhenAllowed(installExchangeCommand(node, this.plan.version));
+      this.submitWhenAllowed(installExchange(node, this.plan.version));
       this.waitForJobs(node);
     }
   }
@@ -263,50 +245,26 @@ export class LabBuilder {
 
   /** Configures a dedicated iSCSI connection and logs on to the target persistently (T-18). */
   #logOnToArray(node: string, host: number): void {
-    this.submitWhenAllowed({
-      type: 'configureConnection',
-      node,
-      adapter: 'iscsi1',
-      name: ISCSI_NETWORK_NAME,
-      address: `192.168.130.${host}`,
-      mask: '255.255.255.0',
-      gateway: '',
-      dns: [],
-      registerInDns: false,
-      netbios: false,
-    });
+    const address = { address: `192.168.130.${host}`, mask: '255.255.255.0' };
+    this.submitWhenAllowed(
+      configurePrivateConnection({ node, adapter: 'iscsi1', name: ISCSI_NETWORK_NAME, ...address }),
+    );
     this.submitWhenAllowed({ type: 'addTargetPortal', node, address: ISCSI_PORTAL_ADDRESS });
     this.submitWhenAllowed({ type: 'logOnTarget', node, target: STORAGE_ARRAY_NAME, persistent: true });
   }
 
   #connection(node: string, host: number, network: string): Command {
-    const isPublic = network === getPublicNetworkName(this.plan);
-    return {
-      type: 'configureConnection',
-      node,
-      adapter: getAdapterPortForNetwork(this.plan, network),
-      name: network,
-      ...getHostAddressAndMask(this.plan, network, host),
-      gateway: isPublic ? '10.1.0.1' : '',
-      dns: isPublic ? listLabControllers(this.plan).map(({ address }) => address) : [],
-      registerInDns: isPublic,
-      netbios: isPublic,
-    };
+    const { plan } = this;
+    const connection = { node, adapter: getAdapterPortForNetwork(plan, network), name: network };
+    const cluster = describeLab(plan);
+    return network === getPublicNetworkName(plan)
+      ? configurePublicConnection(cluster, { ...connection, address: cluster.nodes[host - 1]?.address ?? '' })
+      : configurePrivateConnection({
+          ...connection,
+          address: `192.168.${plan.networks.indexOf(network) + 10}.${host}`,
+          mask: '255.255.255.0',
+        });
   }
-}
-
-/** Returns the command that runs Exchange Setup on a node with the default settings. */
-export function installExchangeCommand(
-  node: string,
-  version: '2000' | null = null,
-): CommandOf<'installExchange'> {
-  return {
-    type: 'installExchange',
-    node,
-    components: ['messaging', 'systemManagement'],
-    path: 'C:\\Program Files\\Exchsrvr',
-    ...(version === null ? {} : { version }),
-  };
 }
 
 /**

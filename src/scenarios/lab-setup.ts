@@ -5,7 +5,6 @@ import {
   type DeviceKind,
   type DeviceSetup,
   defaultTiming,
-  deviceId,
   type InitialMailboxLayout,
   type PartPort,
   type PortKind,
@@ -16,8 +15,9 @@ import {
 import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { DAY_MS } from '#kernel';
 import { timeOfDayToMs } from '#levels';
+import { createDomainSetup } from '#session';
 import type { InitialState } from './given-schema.ts';
-import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';
+import { describeLab } from './lab-directory.ts';
 import { assignRackPositions, labShelf, labSpares, placeholderPlacement } from './lab-racks.ts';
 
 /** The time at which building the lab begins. It is negative so that the scenario starts at time 0. */
@@ -117,33 +117,17 @@ export const ISCSI_NETWORK_NAME = 'iSCSI';
 /** The iSCSI array's factory default IP address (T-18). */
 export const ISCSI_PORTAL_ADDRESS = '192.168.130.101';
 
-/**
- * Returns a host's IP address and mask. The public network uses the domain controller's subnet, and every
- * other network has its own.
- */
-export function getHostAddressAndMask(
-  plan: LabInventory,
-  network: string,
-  host: number,
-): { address: string; mask: string } {
-  if (network === getPublicNetworkName(plan)) return { address: `10.1.0.${host + 20}`, mask: '255.255.0.0' };
-  return { address: `192.168.${plan.networks.indexOf(network) + 10}.${host}`, mask: '255.255.255.0' };
-}
-
 /** Creates the hardware setup for a plan, cabled and powered on but not yet configured. */
 export function createLabWorldSetup(plan: LabInventory): WorldSetup {
   const { nodes, networks, disks, mailboxes } = plan;
   const servers = nodes.map((node, index) => server(plan, node, index));
   const switches = networks.map((name) => lanSwitch(plan, name));
-  const controllers = listLabControllers(plan).map(({ name }) =>
+  const controllers = describeLab(plan).controllers.map(({ name }) =>
     device(name, 'domainController', [
       ['nic1', 'rj45'],
       ['psu1', 'inlet'],
     ]),
   );
-  const otherControllers = listLabControllers(plan)
-    .slice(1)
-    .map(({ name, address }) => ({ device: deviceId(name), address }));
   const storage = storageOf(plan);
   const isCurrent = plan.quorum === 'dynamic';
   const machines = [...controllers, ...switches, ...storage, ...servers];
@@ -177,9 +161,8 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
       outsideDomain: plan.outsideDomain.includes(name),
     })),
     directory: {
-      ...exampleActiveDirectory(DOMAIN_CONTROLLER_NAME),
+      ...createDomainSetup(describeLab(plan), []).directory,
       ...preparedParts[isCurrent ? 'none' : plan.prepared],
-      ...(otherControllers.length > 0 ? { otherControllers } : {}),
       ...(plan.recipientPolicies.length > 0 ? { smtpDomains: plan.recipientPolicies } : {}),
     },
     accounts: [],
@@ -344,7 +327,7 @@ const powerCable = ({ name }: DeviceSetup): CableSetup =>
 function lanCables(plan: LabInventory): readonly CableSetup[] {
   const { nodes, networks } = plan;
   return [
-    ...listLabControllers(plan).map(({ name }, index) =>
+    ...describeLab(plan).controllers.map(({ name }, index) =>
       cable(
         'lan',
         `${name}/nic1`,

@@ -11,7 +11,7 @@ import { listComputerNames, listLabDeviceNames } from './build-initial-state.ts'
 import { getGivenQuorum, listCurrentClusterNames, validateGeneration } from './current-cluster.ts';
 import { validateExpectation } from './expectations.ts';
 import type { GivenGroup, GivenResource } from './given-schema.ts';
-import { listLabControllers } from './lab-directory.ts';
+import { describeLab } from './lab-directory.ts';
 import { validateEquipment } from './lab-equipment.ts';
 import { type ScenarioStep, scenarioFileSchema, type TestScenario } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups } from './shorthand.ts';
@@ -87,7 +87,7 @@ function listKnownObjects(scenario: TestScenario): KnownObjects {
   const { networks = { public: {}, private: {} }, domainControllers } = scenario.given;
   return {
     names: { node: listComputerNames(scenario), network: Object.keys(networks), ...collectNames(scenario) },
-    domainControllers: listLabControllers({ controllers: domainControllers }).map(({ name }) => name),
+    domainControllers: describeLab({ controllers: domainControllers }).controllers.map(({ name }) => name),
     powerSources: Object.keys(scenario.given.power ?? {}),
     hasDynamicQuorum: getGivenQuorum(scenario.given).kind === 'dynamic',
     hasDynamicNames: scenario.steps.some(({ run, connection }) => (run ?? connection) !== undefined),

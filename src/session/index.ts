@@ -43,16 +43,18 @@ export {
 } from './challenge/score-design.ts';
 export { getRaidLevel, storagePrices } from './challenge/storage-options.ts';
 export { listTestStates, type TestState } from './challenge/test-states.ts';
-export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
+export { configurePrivateConnection, configurePublicConnection } from './cluster-plan/cluster-commands.ts';
+export { createClusterLevel, createEmptyRacksLevel, SANDBOX_SEED } from './cluster-plan/cluster-level.ts';
+export { createDomainSetup, SERVICE_PASSWORD } from './cluster-plan/cluster-plan.ts';
+export { formCluster, installExchange } from './cluster-plan/exchange-commands.ts';
 export {
-  type ClusterPlan,
-  createDomainSetup,
-  evsName,
-  listDiskSizesMb,
-  standardNames,
-} from './cluster-plan/cluster-plan.ts';
-export { createFreePlayLevel, freePlayGoal, unlimitedSpares } from './cluster-plan/free-play-level.ts';
-export { createRaidDisks, LARGE_DRIVE_GB } from './cluster-plan/raid-layout.ts';
+  formFailoverCluster,
+  getWitnessShare,
+  setRemoteWitness,
+} from './cluster-plan/file-server-commands.ts';
+export { unlimitedSpares } from './cluster-plan/free-play-level.ts';
+export { createHardware } from './cluster-plan/hardware.ts';
+export { formatDisk } from './cluster-plan/shared-disks.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,

@@ -9,8 +9,8 @@ import {
 } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { hours } from '#kernel';
-import { createDeviceSetup, type DeviceModelName } from '#levels';
-import { exampleActiveDirectory } from '../../src/scenarios/lab-directory.ts';
+import { completeDescription, createDeviceSetup, type DeviceModelName } from '#levels';
+import { createDomainSetup } from '#session';
 
 /** Creates the setup for a catalog device in rack A. */
 function device(name: string, model: DeviceModelName, unit: number, switchedOn: boolean): DeviceSetup {
@@ -51,7 +51,7 @@ export function twoNodeRoom(): WorldSetup {
       edition: 'enterprise',
       windowsComponents: exchangePrerequisiteComponents,
     })),
-    directory: exampleActiveDirectory('DC1'),
+    directory: createDomainSetup(completeDescription({ nodes: [] }), []).directory,
     accounts: [],
     mailUsers: 500,
     objectives: [],

@@ -26,8 +26,7 @@ export function useCompiledLevelTitle({ id, texts }: CompiledLevel): Pick<LevelT
 function withDesignPlan(text: LevelText, level: CompiledLevel, language: string): LevelText {
   if (!getLevelActivity(level).isGenerated && level.setup.levelId !== toSandboxLevelId(CHALLENGE_DESIGN))
     return text;
-  const commands = level.past?.steps.map(({ command }) => command) ?? [];
-  return { ...text, plan: createAddressPlan(commands, i18n.getFixedT(language, 'sandbox')) };
+  return { ...text, plan: createAddressPlan(level, i18n.getFixedT(language, 'sandbox')) };
 }
 
 /** Lists the causes that have not occurred, and those that passed without a repair before a later outage began. */

@@ -2,7 +2,7 @@ import type { TFunction } from 'i18next';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { err, ok } from '#kernel';
-import { createSession, DESIGN_SEED } from '#session';
+import { createSession, DESIGN_SEED, SANDBOX_SEED } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun, replaceLevelRun } from '../game/level-runs.ts';
 import type { RunRequest } from '../game/run-request.ts';
@@ -23,7 +23,7 @@ import { FaultPanel } from './fault-panel.tsx';
 import { SaveAsLabPanel } from './lab/save-as-lab-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
 import { createTemplateText } from './template-text.ts';
-import { createTemplateLevel, SANDBOX_SEED } from './templates/template-level.ts';
+import { createTemplateLevel } from './templates/template-level.ts';
 import './sandbox-panels.css';
 
 /** Resumes a template's run or starts a new one. The design from a challenge exists only as a saved run. */

@@ -19,6 +19,7 @@ import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { TemplatePicture } from './template-picture.tsx';
+import { templateDescriptions } from './templates/descriptions.ts';
 import './template-list.css';
 
 /** Lists the sandbox templates and offers to continue their saved runs. */
@@ -85,7 +86,7 @@ function TemplateCard(props: {
   const openLabel = t(hasSavedRun ? 'continue' : 'start');
   return (
     <Card as="li" className="sandbox-template">
-      <TemplatePicture id={template} />
+      <TemplatePicture description={template === 'empty-racks' ? null : templateDescriptions[template]} />
       <h2>{title}</h2>
       <p>{t(`template.${template}.summary`)}</p>
       <div className="app-row">

@@ -1,21 +1,26 @@
 import type { TFunction } from 'i18next';
-import type { LevelText } from '#levels';
+import type { ClusterDescription, LevelText } from '#levels';
+import { createClusterLevel } from '#session';
 import { createAddressPlan } from '../game/generated-address-plan.ts';
 import type { SandboxTemplateId } from '../platform/routes/sandbox-ids.ts';
-import { sandboxTemplates } from './templates/catalog.ts';
-import { listSetupCommands } from './templates/setup-commands.ts';
+import { templateDescriptions } from './templates/descriptions.ts';
 
-/** Returns a template's title and its list of names and addresses. */
-export function createTemplateText(id: SandboxTemplateId, t: TFunction<'sandbox'>): LevelText {
-  const template = sandboxTemplates[id];
-  // For empty racks, suggest the addresses of a two-node cluster.
-  const planned = template.hasShelf ? sandboxTemplates['active-passive'] : template;
-  return {
-    title: t(`template.${id}.title`),
-    summary: t(`template.${id}.summary`),
-    briefing: [],
-    plan: createAddressPlan(listSetupCommands(planned), t),
-    objectives: {},
-    lessons: [],
-  };
-}
+/** Returns the text of a described cluster's level, with its list of names and addresses. */
+export const createClusterText = (
+  description: ClusterDescription,
+  heading: Pick<LevelText, 'title' | 'summary'>,
+  t: TFunction<'sandbox'>,
+): LevelText => ({
+  ...heading,
+  briefing: [],
+  plan: createAddressPlan(createClusterLevel(description, ''), t),
+  objectives: {},
+  lessons: [],
+});
+
+export const createTemplateText = (id: SandboxTemplateId, t: TFunction<'sandbox'>): LevelText =>
+  createClusterText(
+    templateDescriptions[id],
+    { title: t(`template.${id}.title`), summary: t(`template.${id}.summary`) },
+    t,
+  );

@@ -17,18 +17,19 @@ export function parseIpv4(text: string): readonly [number, number, number, numbe
   return numbers as unknown as readonly [number, number, number, number];
 }
 
-const toBits = memoizeByText((text) => {
+/** Returns an address as an unsigned number, or null if it is malformed. */
+export const addressToBits = memoizeByText((text) => {
   const quad = parseIpv4(text);
   return quad === null ? null : ((quad[0] << 24) | (quad[1] << 16) | (quad[2] << 8) | quad[3]) >>> 0;
 });
 
-function toText(bits: number): string {
+export function bitsToAddress(bits: number): string {
   return [bits >>> 24, (bits >>> 16) & 255, (bits >>> 8) & 255, bits & 255].join('.');
 }
 
 /** Whether this is a class A, B or C address that the TCP/IP property sheet accepts. Loopback is excluded. */
 export function isValidUnicastAddress(text: string): boolean {
-  const bits = toBits(text);
+  const bits = addressToBits(text);
   if (bits === null) return false;
   const first = bits >>> 24;
   return first >= 1 && first <= 223 && first !== 127;
@@ -36,7 +37,7 @@ export function isValidUnicastAddress(text: string): boolean {
 
 /** Whether this is a contiguous subnet mask that allows at least two hosts. */
 export function isValidMask(text: string): boolean {
-  const bits = toBits(text);
+  const bits = addressToBits(text);
   if (bits === null || bits === 0) return false;
   const hosts = ~bits >>> 0;
   return hosts >= 3 && (hosts & (hosts + 1)) === 0;
@@ -47,15 +48,15 @@ export function isValidMask(text: string): boolean {
  * malformed input.
  */
 export function networkAddress(address: string, mask: string): string {
-  const host = toBits(address);
-  const bits = toBits(mask);
-  return host === null || bits === null ? '' : toText((host & bits) >>> 0);
+  const host = addressToBits(address);
+  const bits = addressToBits(mask);
+  return host === null || bits === null ? '' : bitsToAddress((host & bits) >>> 0);
 }
 
 /** Whether the address is neither the subnet's network address nor its broadcast address. */
 export function isUsableHostAddress(address: string, mask: string): boolean {
-  const host = toBits(address);
-  const bits = toBits(mask);
+  const host = addressToBits(address);
+  const bits = addressToBits(mask);
   if (host === null || bits === null) return false;
   const part = (host & ~bits) >>> 0;
   return part !== 0 && part !== ~bits >>> 0;
@@ -63,7 +64,7 @@ export function isUsableHostAddress(address: string, mask: string): boolean {
 
 /** Whether two addresses are in the same subnet under the given mask. */
 export function sameSubnet(a: string, b: string, mask: string): boolean {
-  const [hostA, hostB, bits] = [toBits(a), toBits(b), toBits(mask)];
+  const [hostA, hostB, bits] = [addressToBits(a), addressToBits(b), addressToBits(mask)];
   if (hostA === null || hostB === null || bits === null) return false;
   return ((hostA ^ hostB) & bits) === 0;
 }

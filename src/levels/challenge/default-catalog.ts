@@ -8,6 +8,7 @@ const fails = (failuresPerYear: number, repairMs: number): Reliability => ({ fai
 export const defaultCatalog = {
   devices: {
     'server-2u': { price: 5_000, ...fails(1, hours(4)) },
+    'server-2u-3nic': { price: 5_200, ...fails(1, hours(4)) },
     'server-2u-scsi': { price: 3_500, ...fails(1, hours(4)) },
     'server-2u-pci': { price: 3_000, ...fails(1, hours(4)) },
     'web-server-1u': { price: 1_500, ...fails(1, hours(4)) },

@@ -11,14 +11,14 @@ import {
   policyScopes,
   simulatedUserRights,
 } from '#domain/selectors';
+import { SERVICE_PASSWORD } from '#session';
 import { defineStep } from '../definitions.ts';
 import { nameSchema } from '../fields.ts';
-import { servicePassword } from '../lab-builder.ts';
 import { omitUndefined } from '../properties.ts';
 
 /** Returns the password that an account has now. */
 export const getCurrentPassword = (world: World, account: string): string =>
-  findAccountByName(world, normalizePrincipalName(world, account))?.password ?? servicePassword;
+  findAccountByName(world, normalizePrincipalName(world, account))?.password ?? SERVICE_PASSWORD;
 
 /** Returns the network name that a step refers to, either directly or through its resource. */
 export const toNetworkName = (world: World, name: string): string =>
@@ -69,7 +69,7 @@ export const directorySteps = {
         mustChangePassword: false,
         ...omitUndefined({ mailbox }),
       };
-      return [{ type: 'createUser', name, displayName: name, password: servicePassword, ...options }];
+      return [{ type: 'createUser', name, displayName: name, password: SERVICE_PASSWORD, ...options }];
     },
   ),
   /** Logs on to a computer, by default with the correct password. Use `logOff` first. */

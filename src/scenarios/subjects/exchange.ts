@@ -7,9 +7,9 @@ import {
   getEvsMonitoringStatus,
   listExchangeVirtualServers,
 } from '#domain/selectors';
+import { installExchange } from '#session';
 import { defineExpectation, defineNodeStep, defineStep } from '../definitions.ts';
 import { isSchema, nameSchema, namesSchema } from '../fields.ts';
-import { installExchangeCommand } from '../lab-builder.ts';
 import { omitUndefined } from '../properties.ts';
 import { refersTo } from '../validator.ts';
 
@@ -26,11 +26,11 @@ const setupSchema = z.union([
 ]);
 
 function setupCommand(step: z.output<typeof setupSchema>): Command {
-  if (typeof step === 'string') return installExchangeCommand(step);
+  if (typeof step === 'string') return installExchange(step);
   const { node } = step;
   switch (step.do) {
     case 'install':
-      return { ...installExchangeCommand(node), ...omitUndefined({ path: step.path }) };
+      return { ...installExchange(node), ...omitUndefined({ path: step.path }) };
     case 'remove':
       return { type: 'removeExchange', node };
     case 'forestPrep':

@@ -24,7 +24,7 @@ import {
   sizeSchema,
   spanSchema,
 } from '../fields.ts';
-import { listLabControllers } from '../lab-directory.ts';
+import { describeLab } from '../lab-directory.ts';
 import { listCordsOf } from '../lab-equipment.ts';
 import {
   createDeviceFailureFault,
@@ -241,7 +241,7 @@ function affectedCables(fault: ScenarioFault, plan: LabInventory) {
 /** Expands a domain controller fault that names no controller into one fault for each. */
 const expandFault = (fault: ScenarioFault, { plan }: StepContext): readonly ScenarioFault[] =>
   isControllerFault(fault.kind) && fault.node === undefined
-    ? listLabControllers(plan).map(({ name }) => ({ ...fault, node: name }))
+    ? describeLab(plan).controllers.map(({ name }) => ({ ...fault, node: name }))
     : [fault];
 
 function injectOne(fault: ScenarioFault, context: StepContext): readonly Command[] {

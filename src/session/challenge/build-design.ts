@@ -6,20 +6,17 @@ import {
   type World,
   type WorldSetup,
 } from '#domain';
-import { countScoredUsers, exchangePrerequisiteComponents, MAX_STORAGE_GROUPS } from '#domain/selectors';
+import { countScoredUsers, MAX_STORAGE_GROUPS } from '#domain/selectors';
 import { err, ms, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
+import { getDefaultServiceName } from '#levels';
 import { listClusterCommands } from '../cluster-plan/cluster-commands.ts';
-import {
-  type ClusterPlan,
-  createDomainSetup,
-  evsName,
-  listDiskSizesMb,
-} from '../cluster-plan/cluster-plan.ts';
+import { type ClusterPlan, createDomainSetup } from '../cluster-plan/cluster-plan.ts';
 import { createFreePlayLevel, freePlayGoal } from '../cluster-plan/free-play-level.ts';
+import { listDiskSizesMb } from '../cluster-plan/shared-disks.ts';
 import { getInitialWorld, runSetupSteps } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
-import { type BuildOrder, getBuildOrder } from './build-order.ts';
+import { type BuildOrder, describeDesign, getBuildOrder } from './build-order.ts';
 import { checkSheet, findPrimaryArray } from './check-sheet.ts';
 import { parseConsoleChanges } from './console-changes.ts';
 import { type DesignParts, getChallengeRules, listDesignParts } from './design-parts.ts';
@@ -47,7 +44,7 @@ function listMailboxes(setup: WorldSetup, { rows }: BuildOrder): NonNullable<Wor
   const layouts = rows.map((index, position) => {
     const users = Math.floor((setup.mailUsers + rows.length - 1 - position) / rows.length);
     const storageGroups = Math.min(MAX_STORAGE_GROUPS, Math.max(1, Math.ceil(users / usersPerStorageGroup)));
-    return [evsName(index), { users, storageGroups }] as const;
+    return [getDefaultServiceName(index), { users, storageGroups }] as const;
   });
   return Object.fromEntries(layouts);
 }
@@ -63,7 +60,7 @@ function createSetup(brief: WorldSetup, design: Design, parts: DesignParts, orde
   const array = findPrimaryArray(design, parts) ?? '';
   return {
     ...base,
-    ...createDomainSetup(parts.controllers),
+    ...createDomainSetup(describeDesign(design, parts), [...parts.nodes, ...parts.frontEnds]),
     devices: parts.all.map((device) => ({ ...device, switchedOn: !hasCards(design, device.name) })),
     cables: design.cables
       .filter((cable) => !isOnServerWithCards(design, cable))
@@ -72,12 +69,6 @@ function createSetup(brief: WorldSetup, design: Design, parts: DesignParts, orde
       array,
       number: index + 1,
       sizeMb,
-    })),
-    computers: [...parts.nodes, ...parts.frontEnds].map((name) => ({
-      name,
-      device: name,
-      edition: 'enterprise',
-      windowsComponents: exchangePrerequisiteComponents,
     })),
     mailUsers: 0,
     mailboxes: listMailboxes(brief, order),

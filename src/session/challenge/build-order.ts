@@ -1,4 +1,5 @@
 import type { Design } from '#domain';
+import { completeDescription, type DescribedCluster, getDefaultServiceName } from '#levels';
 import { type DesignParts, listExchangeNodes } from './design-parts.ts';
 
 /** The order in which a design's cluster is built. It decides who owns the quorum and when health checks run. */
@@ -9,10 +10,17 @@ export interface BuildOrder {
   readonly rows: readonly number[];
 }
 
-/** Lists the nodes in the order of their addresses, which stored console changes depend on. */
-export const listNodesByAddress = (design: Design, parts: DesignParts): readonly string[] => [
-  ...new Set([...listExchangeNodes(design).slice(0, 1), ...parts.nodes]),
-];
+/** Describes a design with the default addresses. Stored console changes depend on the order of the nodes. */
+export function describeDesign(design: Design, parts: DesignParts): DescribedCluster {
+  const toHosts = (names: Iterable<string>) => [...names].map((name) => ({ name }));
+  return completeDescription({
+    controllers: toHosts(parts.controllers),
+    cluster: { quorum: design.sheet.quorum === 'disk' ? 'disk' : 'majority' },
+    nodes: toHosts(new Set([...listExchangeNodes(design).slice(0, 1), ...parts.nodes])),
+    services: toHosts(design.sheet.virtualServers.map((_, index) => getDefaultServiceName(index))),
+    frontEnds: toHosts(parts.frontEnds),
+  });
+}
 
 /** Follows the positions in the racks, so that the order of rows and purchases cannot affect a score. */
 export function getBuildOrder(design: Design, parts: DesignParts): BuildOrder {

@@ -1,7 +1,7 @@
 import type { Design, DesignScores, Reliability } from '#domain';
 import { exhaust, invariant } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { isEvsDriveLetter } from '../cluster-plan/cluster-commands.ts';
+import { isDataDriveLetter } from '../cluster-plan/shared-disks.ts';
 import { type FailedPart, listRatedFailures } from '../failure-test/list-failures.ts';
 import { runTrial, type Trial } from '../failure-test/run-trial.ts';
 import { getBill } from './bill.ts';
@@ -37,7 +37,7 @@ export interface EvaluationProgress {
 function getReliability(level: CompiledLevel, design: Design, part: FailedPart): Reliability {
   const { catalog } = getChallengeRules(level);
   if (part.kind === 'disk') {
-    const factor = getDiskFailureFactor(design.sheet, isEvsDriveLetter(part.letter));
+    const factor = getDiskFailureFactor(design.sheet, isDataDriveLetter(part.letter));
     return { ...catalog.disk, failuresPerYear: catalog.disk.failuresPerYear * factor };
   }
   if (part.kind === 'cable')

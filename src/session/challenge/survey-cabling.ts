@@ -9,8 +9,9 @@ import {
   rows,
   segmentHasUplink,
 } from '#domain/selectors';
+import type { DescribedNode } from '#levels';
 import type { ClusterPlan, PlannedNode } from '../cluster-plan/cluster-plan.ts';
-import { type BuildOrder, listNodesByAddress } from './build-order.ts';
+import { type BuildOrder, describeDesign } from './build-order.ts';
 import { findPrimaryArray } from './check-sheet.ts';
 import { type DesignParts, listExchangeNodes } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
@@ -95,10 +96,11 @@ export const checkCabling = (world: World, design: Design, parts: DesignParts): 
   ...checkStorage(world, design, parts),
 ];
 
-function planNode(world: World, name: string, hasExchange: boolean): PlannedNode {
+function planNode(world: World, node: DescribedNode, hasExchange: boolean): PlannedNode {
+  const { name } = node;
   const publicAdapters = listLinkedAdapters(world, name).flatMap((one) => (one.isPublic ? one.name : []));
   const heartbeat = findPrivateAdapter(world, name);
-  return { name, publicAdapters, ...(heartbeat && { privateAdapter: heartbeat.name }), hasExchange };
+  return { ...node, publicAdapters, ...(heartbeat && { privateAdapter: heartbeat.name }), hasExchange };
 }
 
 /** Derives the configuration from the design sheet, and the role of each adapter from its cable. */
@@ -108,21 +110,24 @@ export function planCluster(
   parts: DesignParts,
   order: BuildOrder,
 ): ClusterPlan {
-  const { quorum, virtualServers, failoverThreshold, allowsFailback } = design.sheet;
+  const { virtualServers, failoverThreshold, allowsFailback } = design.sheet;
   const exchangeNodes = listExchangeNodes(design);
-  const byAddress = listNodesByAddress(design, parts);
+  const cluster = describeDesign(design, parts);
   return {
-    nodes: order.nodes.map((name) => ({
-      ...planNode(world, name, exchangeNodes.includes(name)),
-      addressIndex: byAddress.indexOf(name),
+    ...cluster,
+    nodes: cluster.nodes
+      .toSorted((a, b) => order.nodes.indexOf(a.name) - order.nodes.indexOf(b.name))
+      .map((node) => planNode(world, node, exchangeNodes.includes(node.name))),
+    frontEnds: cluster.frontEnds.map((host) => ({
+      ...host,
+      adapter: findPublicAdapter(world, host.name)?.name ?? '',
     })),
-    controllers: parts.controllers,
-    frontEnds: parts.frontEnds.map((name) => ({ name, adapter: findPublicAdapter(world, name)?.name ?? '' })),
-    quorum,
     creationOrder: order.rows,
-    virtualServers: virtualServers.map(({ activeNode, standbyNodes }) => {
+    services: cluster.services.map((service, index) => {
+      const { activeNode = '', standbyNodes = [] } = virtualServers[index] ?? {};
       const owners = [activeNode, ...new Set(standbyNodes.filter((node) => node !== activeNode))] as const;
       return {
+        ...service,
         preferredOwners: owners,
         possibleOwners: owners,
         policy: { failoverThreshold, failback: { kind: allowsFailback ? 'immediate' : 'prevent' } },

@@ -1,23 +1,19 @@
 import { type Design, type WorldSetup, YEAR_MS, YEAR_STARTS_AT_MS } from '#domain';
-import { dailyLogMb, MAILBOX_MB } from '#domain/selectors';
+import { dailyLogMb } from '#domain/selectors';
 import { invariant, mapValues, ok, type Result } from '#kernel';
-import { type CompiledLevel, type LevelText, levelHashOf } from '#levels';
+import { type CompiledLevel, getDefaultServiceName, type LevelText, levelHashOf } from '#levels';
 import { toYearLevelId } from '../activities.ts';
 import { type BuildPurpose, buildDesign } from '../challenge/build-design.ts';
 import type { DesignProblem } from '../challenge/design-problem.ts';
 import { getRaidLevel, raidOptions } from '../challenge/storage-options.ts';
-import { evsName } from '../cluster-plan/cluster-plan.ts';
 import { createRaidDisks, DRIVE_GB } from '../cluster-plan/raid-layout.ts';
+import { getDataDiskMb, roundUpToGb } from '../cluster-plan/shared-disks.ts';
 import { createYearRules } from './year-rules.ts';
 
 /** A log drive holds the logs of this many working days, so it fills about two weeks after backups stop [SIM]. */
 const LOG_DAYS = 12;
-/** A data disk is at least this multiple of the size of its mailboxes [SIM]. */
-const DATA_HEADROOM = 1.25;
 /** Enough to move the logs of the largest design, and to back it up once. */
 const SETUP_DAYS = 3;
-
-const roundUpToGb = (mb: number): number => Math.ceil(mb / 1_024) * 1_024;
 
 /** Adds a log drive for each virtual server, and puts every disk on a RAID set. */
 function createProductionDisks(
@@ -25,13 +21,11 @@ function createProductionDisks(
   { sheet }: Design,
 ): WorldSetup['disks'] {
   invariant(first !== undefined, 'a design has a disk for the quorum or MSDTC');
-  const getUsers = (index: number) => mailboxes?.[evsName(index)]?.users ?? 0;
+  const getUsers = (index: number) => mailboxes?.[getDefaultServiceName(index)]?.users ?? 0;
   const level = getRaidLevel(sheet);
   const sizesMb = [
     first.sizeMb,
-    ...data.map(({ sizeMb }, index) =>
-      Math.max(sizeMb, roundUpToGb(getUsers(index) * MAILBOX_MB * DATA_HEADROOM)),
-    ),
+    ...data.map((_, index) => getDataDiskMb(getUsers(index))),
     ...data.map((_, index) => roundUpToGb(dailyLogMb(getUsers(index)) * LOG_DAYS)),
   ];
   return createRaidDisks(first.array, sizesMb, sheet.hasHotSpare === true, {
@@ -74,12 +68,12 @@ export function buildYear(
         deadlineMs: YEAR_MS + 1,
       };
     },
-    adaptPlan: (plan, { mailboxes }) => ({
+    adaptPlan: (plan, { mailboxes, disks }) => ({
       ...plan,
-      hasLogDrive: true,
-      virtualServers: plan.virtualServers.map((server, index) => ({
+      logDriveMb: disks.at(-1)?.sizeMb ?? null,
+      services: plan.services.map((server) => ({
         ...server,
-        storageGroups: mailboxes?.[evsName(index)]?.storageGroups ?? 1,
+        storageGroups: mailboxes?.[server.name]?.storageGroups ?? 1,
       })),
     }),
   };

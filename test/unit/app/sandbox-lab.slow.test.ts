@@ -33,7 +33,6 @@ import {
   SETTLE_MS,
 } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { describeOversizedDesign } from '../../../src/app/sandbox/lab/lab-files.ts';
-import { sandboxTemplates } from '../../../src/app/sandbox/templates/catalog.ts';
 import {
   createTemplateLevel,
   createTemplateSession,
@@ -87,7 +86,7 @@ describe('a lab from each template', () => {
   it.each(sandboxTemplateIds)('starts in the state of the %s sandbox, and can be repaired', (id) => {
     const run = start(id);
     wait(run, 90_000);
-    inject(run, unplug(sandboxTemplates[id].hasShelf ? 'DC1/nic1' : 'NODE2/hba1'));
+    inject(run, unplug(id === 'empty-racks' ? 'DC1/nic1' : 'NODE2/hba1'));
     const hash = run.hash();
     const analysis = analyzeRun(run);
     expect(run.hash()).toBe(hash);

@@ -1,29 +1,31 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Command, listInvariantViolations, simVersion } from '#domain';
 import {
+  findGroupByName,
   groupState,
   isWindowsRunning,
   listClusterNodes,
+  listGroupResources,
   listReachableControllers,
+  listServices,
   nodeState,
   rows,
 } from '#domain/selectors';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
-import { consoleIds } from '#levels';
+import { completeDescription, consoleIds } from '#levels';
 import { openAnySave } from '#released';
-import { listActiveFaults, openSave, runScript, type Session, standardNames } from '#session';
+import { listActiveFaults, openSave, runScript, type Session } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
 import { sandboxTemplateIds } from '../../../src/app/platform/routes/sandbox-ids.ts';
 import { injectFaults, submitFaultRepair } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { createTemplateText } from '../../../src/app/sandbox/template-text.ts';
-import { listDevices, sandboxTemplates } from '../../../src/app/sandbox/templates/catalog.ts';
-import { createCables } from '../../../src/app/sandbox/templates/hardware.ts';
-import { listSetupCommands } from '../../../src/app/sandbox/templates/setup-commands.ts';
+import { templateDescriptions } from '../../../src/app/sandbox/templates/descriptions.ts';
 import {
   createTemplateLevel,
   createTemplateSession,
 } from '../../../src/app/sandbox/templates/template-level.ts';
+import { cable } from '../../../src/session/cluster-plan/racks.ts';
 
 const YEAR_MS = 365 * 86_400_000;
 const cutPower = (session: Session, device: string) =>
@@ -37,15 +39,20 @@ beforeAll(async () => {
 describe.each(sandboxTemplateIds)('the %s template', (id) => {
   const session = createTemplateSession(id);
   const { world } = session.frame();
+  const { nodes, services, controllers } = completeDescription(
+    id === 'empty-racks' ? { nodes: [], services: [] } : templateDescriptions[id],
+  );
 
   it('starts healthy, with every console and no objectives', () => {
     expect(listInvariantViolations(world)).toEqual([]);
-    expect(listClusterNodes(world).map((node) => nodeState(world, node.id))).toEqual(
-      listDevices(sandboxTemplates[id], 'NODE').map(() => 'Up'),
-    );
-    expect(rows(world, 'group').filter((group) => groupState(world, group) !== 'Online')).toEqual([]);
-    const owners = rows(world, 'evs').map(({ group }) => world.entities.group[group]?.owner);
-    expect(owners).toEqual(sandboxTemplates[id].evsOwners.map((name) => `node:${name}`));
+    expect(listClusterNodes(world).map((node) => nodeState(world, node.id))).toEqual(nodes.map(() => 'Up'));
+    expect(
+      rows(world, 'group').filter(
+        (group) => groupState(world, group) !== 'Online' && listGroupResources(world, group).length > 0,
+      ),
+    ).toEqual([]);
+    const owners = listServices(world).map(({ name }) => findGroupByName(world, name)?.owner);
+    expect(owners).toEqual(services.map(({ preferredOwners: [name] }) => `node:${name}`));
     expect(world.ledger).toMatchObject({ open: {}, riskReasons: [] });
     expect(session.level).toMatchObject({ tools: consoleIds, objectives: [] });
   });
@@ -54,16 +61,16 @@ describe.each(sandboxTemplateIds)('the %s template', (id) => {
     const run = session.fork(ms(0));
     cutPower(run, 'ARRAY1');
     run.advanceTo(ms(300_000));
-    expect(run.report().lostUserMs > 0).toBe(sandboxTemplates[id].evsOwners.length > 0);
+    expect(run.report().lostUserMs > 0).toBe(services.length > 0);
   });
 
   it('lists the address of every server and virtual server', () => {
     const { plan } = createTemplateText(id, i18n.getFixedT('en', 'sandbox'));
     const addressed = plan.filter(({ value }) => value.includes('10.1.0.')).map(({ label }) => label);
-    const names = [...rows(world, 'node'), ...rows(world, 'evs')].map(({ name }) => name);
+    const names = [...rows(world, 'node'), ...services].map(({ name }) => name);
     expect(addressed).toEqual(expect.arrayContaining([...names, 'Cluster']));
     expect(addressed.at(-1) === 'NLB cluster').toBe(id === 'nlb');
-    expect(plan.some(({ value }) => value.includes('10.1.0.11'))).toBe(id === 'backups');
+    expect(plan.some(({ value }) => value.includes('10.1.0.11'))).toBe(controllers.length > 1);
   });
 
   it('is still running after a year', () => {
@@ -93,21 +100,24 @@ describe('a sandbox run', () => {
 
   it('can build a working cluster in the empty racks', () => {
     const session = createTemplateSession('empty-racks');
-    const plan = { ...sandboxTemplates['active-passive'], racks: [[], ['NODE1', 'NODE2', 'ARRAY1']] };
+    const built = createTemplateLevel('active-passive');
     const servers = ['NODE1', 'NODE2'];
-    const setup = listSetupCommands(plan);
+    const setup = built.past?.steps.map(({ command }) => command) ?? [];
     const afterNetworks = setup.findLastIndex(({ type }) => type === 'configureConnection') + 1;
     const commands: readonly Command[] = [
       { type: 'placeDevice', model: 'storage-array', name: 'ARRAY1', rack: 'B', unit: 4 },
       { type: 'placeDevice', model: 'server-2u', name: 'NODE1', rack: 'B', unit: 7 },
       { type: 'placeDevice', model: 'server-2u', name: 'NODE2', rack: 'B', unit: 9 },
-      ...createCables(plan)
-        .filter(({ from }) => !from.startsWith('DC1'))
-        .map((cable) => ({ type: 'connectCable', ...cable }) as Command),
+      ...built.setup.cables
+        .filter(({ from, to }) => /NODE|ARRAY/.test(from + to))
+        .map(
+          ({ cableKind, from, to }) =>
+            ({ type: 'connectCable', ...cable(cableKind, from.replace('-A/', '-B/'), to) }) as Command,
+        ),
       ...['ARRAY1', ...servers].map((device): Command => ({ type: 'pressPowerButton', device })),
       ...setup.slice(0, afterNetworks),
       ...servers.flatMap((node): readonly Command[] => [
-        { type: 'joinDomain', node, domain: standardNames.domain },
+        { type: 'joinDomain', node, domain: built.setup.directory.domain },
         { type: 'restartComputer', node },
       ]),
       ...setup.slice(afterNetworks),

@@ -2,10 +2,10 @@ import { useTranslation } from 'react-i18next';
 import type { Design, DesignScores, World } from '#domain';
 import { formatDuration, formatNumber } from '#i18n';
 import type { CompiledLevel } from '#levels';
+import { getDefaultServiceName } from '#levels';
 import {
   awardDesignMedal,
   estimateRecovery,
-  evsName,
   getBill,
   getChallengeRules,
   getSiteFailover,
@@ -143,7 +143,7 @@ function Configuration({ level, design: { sheet } }: Omit<DesignReportProps, 'te
       <Table
         columns={[t('report.virtualServer'), t('report.activeNode'), t('report.standbyNodes')]}
         lines={sheet.virtualServers.map(({ activeNode, standbyNodes }, index) => [
-          evsName(index),
+          getDefaultServiceName(index),
           activeNode,
           standbyNodes.join(', ') || t('report.none'),
         ])}

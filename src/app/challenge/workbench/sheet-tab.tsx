@@ -2,7 +2,8 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } from '#domain';
 import { formatNumber, translate } from '#i18n';
-import { checkBays, evsName, getRaidLevel, listDesignParts, storagePrices } from '#session';
+import { getDefaultServiceName } from '#levels';
+import { checkBays, getRaidLevel, listDesignParts, storagePrices } from '#session';
 import { submitWithFeedback } from '../../play/rack-room/hardware-commands.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
@@ -89,7 +90,7 @@ function VirtualServers(props: SectionProps & { readonly nodes: readonly string[
         {extended === null && (plans.length < limit ? t('sheet.needsNode') : t('sheet.atLimit', { limit }))}
       </p>
       {plans.map((plan, index) => {
-        const name = evsName(index);
+        const name = getDefaultServiceName(index);
         const remove = () => {
           keepFocusInSection();
           set(plans.toSpliced(index, 1));

@@ -8,6 +8,9 @@ export const sandboxTemplateIds = [
   'nlb',
   'backups',
   'empty-racks',
+  'file-server',
+  'file-servers',
+  'cloud-witness',
 ] as const;
 
 export type SandboxTemplateId = (typeof sandboxTemplateIds)[number];

@@ -18,9 +18,11 @@ export const WITNESS_SHARE_NAME = 'witness';
 
 /** The company's Azure storage account [SIM]. */
 export const STORAGE_ACCOUNT_NAME = 'corpwitness';
+/** The storage account's key until it is regenerated. */
+export const FIRST_STORAGE_KEY = 'Key-One';
 
 export const getStorageAccessKey = ({ surroundings }: World): string =>
-  surroundings.isStorageKeyRegenerated === true ? 'Key-Two' : 'Key-One';
+  surroundings.isStorageKeyRegenerated === true ? 'Key-Two' : FIRST_STORAGE_KEY;
 
 /** The reason that a node cannot use a share or cloud witness (WS-32, WS-33). */
 export type WitnessProblem = 'witnessUnreachable' | 'witnessAccessDenied' | 'witnessKeyInvalid';

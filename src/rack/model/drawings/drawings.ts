@@ -39,6 +39,7 @@ interface ModelDrawings {
 /** Drawings keyed by the `model` value that level files use. */
 const models: Readonly<Record<string, ModelDrawings>> = {
   'server-2u': { units: 2, front: drawServerFront, rear: () => drawServerRear('fc') },
+  'server-2u-3nic': { units: 2, front: drawServerFront, rear: () => drawServerRear('fc', true) },
   'server-2u-scsi': { units: 2, front: drawServerFront, rear: () => drawServerRear('scsi') },
   'server-2u-pci': { units: 2, front: drawServerFront, rear: drawPciServerRear },
   'server-1u': { units: 1, front: drawSmallServerFront, rear: drawSmallServerRear },

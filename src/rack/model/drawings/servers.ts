@@ -28,8 +28,8 @@ const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
 /** The cable lane in the empty strip along the bottom edge of a 2U device, in mm. */
 const LANE_2U = { y: 69.5, room: 13 };
 
-/** Draws the rear of a 2U server, with two power supplies, two network adapters and any storage adapters. */
-export function drawServerRear(storage: 'fc' | 'scsi' | 'none'): SvgDrawing {
+/** Draws the rear of a 2U server, with two power supplies, its network adapters and any storage adapters. */
+export function drawServerRear(storage: 'fc' | 'scsi' | 'none', hasThirdAdapter = false): SvgDrawing {
   const adapters = {
     none: () => [drawVents(292, 10, 78, 52, 'slots')],
     fc: () => [card(290, 'hba1'), card(334, 'hba2')],
@@ -50,10 +50,10 @@ export function drawServerRear(storage: 'fc' | 'scsi' | 'none'): SvgDrawing {
     ...drawChassis(2),
     drawPowerSupply('psu1', 22, 6, 62, LANE_2U),
     drawPowerSupply('psu2', 97, 6, 62, LANE_2U),
-    drawRecessedPanel(174, 8, 76, 56, '#2c353d'),
+    drawRecessedPanel(174, 8, hasThirdAdapter ? 112 : 76, 56, '#2c353d'),
     adapter('nic1', 180),
     adapter('nic2', 216),
-    ...consolePorts(256),
+    hasThirdAdapter ? adapter('nic3', 252) : consolePorts(256),
     ...adapters,
     drawNamePlate(382, 6, 78, 58, true),
     drawVents(174, 69, 200, 13),

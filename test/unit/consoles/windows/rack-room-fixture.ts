@@ -12,8 +12,8 @@ import {
 } from '#domain';
 import { exchangePrerequisiteComponents } from '#domain/selectors';
 import { ms } from '#kernel';
-import { type DeviceModelName, deviceModels } from '#levels';
-import { exampleActiveDirectory } from '../../../../src/scenarios/lab-directory.ts';
+import { completeDescription, type DeviceModelName, deviceModels } from '#levels';
+import { createDomainSetup } from '#session';
 
 /**
  * Two servers, a switch, a domain controller and a storage array with two disks. Everything is cabled, but
@@ -128,7 +128,7 @@ const setup: WorldSetup = {
     },
     { name: 'NODE2', device: 'NODE2', edition: 'enterprise', windowsComponents: [] },
   ],
-  directory: exampleActiveDirectory('DC1'),
+  directory: createDomainSetup(completeDescription({ nodes: [] }), []).directory,
   accounts: [],
   mailUsers: 500,
   objectives: [{ id: 'mail', predicate: { kind: 'evsOnline', count: 1 }, after: [] }],
