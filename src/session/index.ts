@@ -116,14 +116,13 @@ export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { findFolderLine } from './guides/exchange-guides.ts';
 export type { CommandPlace } from './guides/guide.ts';
 export {
-  type CommandLines,
-  findCommandLines,
   getUsualPlace,
   needsDirectory,
   type Task,
   type TaskKey,
   toTask,
 } from './guides/guides.ts';
+export { type CommandLines, findCommandLines } from './guides/lines/command-lines.ts';
 export {
   findAdminNode,
   findCommandDevice,

@@ -6,8 +6,6 @@ import type { CommandPlace, Guide, TextValues } from './guide.ts';
 import { roomGuides } from './room-guides.ts';
 import { windowsGuides } from './windows-guides.ts';
 
-export { type CommandLines, findCommandLines } from './lines/command-lines.ts';
-
 const guides = {
   ...roomGuides,
   ...windowsGuides,
