@@ -1,4 +1,4 @@
-import type { LocatedClue, StateClue, World } from '#domain';
+import { hasWeakness, type LocatedClue, type StateClue, type World } from '#domain';
 import {
   answersToOwaName,
   computerState,
@@ -67,18 +67,26 @@ const consoleByClueKind = {
   systemDisk: null,
   screen: null,
   nodeRisk: null,
-} as const satisfies Record<LocatedClue['kind'], ConsoleId | null>;
+} as const satisfies Record<Exclude<LocatedClue['kind'], 'weakness'>, ConsoleId | null>;
 
-/** In PowerShell, `Get-WinEvent` and `Get-ClusterLog` replace the log viewers. */
-const POWERSHELL_CLUE_KINDS: readonly LocatedClue['kind'][] = ['command', 'event', 'clusterLog'];
+/** In PowerShell, cmdlets replace the log viewers and show the states of nodes and resources. */
+const POWERSHELL_CLUE_KINDS: readonly LocatedClue['kind'][] = [
+  'command',
+  'event',
+  'clusterLog',
+  'node',
+  'resource',
+];
 
 /** Whether the trainee can see the clue in this world, using only the level's tools and monitoring. */
 export function isClueVisible(level: LevelTools, world: World, clue: LocatedClue): boolean {
   const isInPowerShell = POWERSHELL_CLUE_KINDS.includes(clue.kind) && level.tools.includes('powershell');
-  const tool = isInPowerShell ? 'powershell' : consoleByClueKind[clue.kind];
-  if (tool !== null && !level.tools.includes(tool)) return false;
-  if (tool === 'cluster-administrator' && !canConnectToCluster(world)) return false;
+  const usual = clue.kind === 'weakness' ? clue.console : consoleByClueKind[clue.kind];
+  const tool = isInPowerShell ? 'powershell' : usual;
+  if (tool !== null && !level.tools.some((one) => one === tool)) return false;
+  if (usual === 'cluster-administrator' && !canConnectToCluster(world)) return false;
   if (clue.kind === 'nodeRisk') return listReportedRisks(world, level.monitoring ?? 'full').includes('node');
+  if (clue.kind === 'weakness') return hasWeakness(world, { weakness: clue.weakness, subject: clue.name });
   if (clue.kind === 'command') return matchesCommandOutput(world, clue) === true;
   if (clue.kind === 'event' || clue.kind === 'clusterLog') return isRunning(world, clue.computer);
   if (clue.kind === 'node')

@@ -1,5 +1,5 @@
 import type { Medal } from '#domain';
-import { listTechnicianCallOptions } from '#domain/selectors';
+import { listScoredServices, listTechnicianCallOptions } from '#domain/selectors';
 import {
   type CompiledLevel,
   compileSteps,
@@ -60,6 +60,7 @@ const SEEDS = [1, 2, 3] as const;
  * Searches for faulty runs that still complete the level, one with silver and one with bronze. Each
  * temporarily unplugs a server's network cable or a LAN switch's power cord. Returns none if no users have
  * mailbox access when the level starts. In a case, a needless technician call and a late response are also tried.
+ * Where the cabling is fully redundant, a service is taken offline instead.
  */
 export function findSilverAndBronzeRuns(level: LevelWithFaultyRuns): readonly FaultyRunEntry[] {
   const found = new Map<Medal, FaultyRunEntry>();
@@ -79,7 +80,7 @@ export function findSilverAndBronzeRuns(level: LevelWithFaultyRuns): readonly Fa
       if (found.size === 2) return [...found.values()];
     }
   }
-  for (const [medal, run] of listCaseMistakes(level))
+  for (const [medal, run] of [...listCaseMistakes(level), ...listOutageMistakes(level)])
     if (
       !found.has(medal) &&
       run.insert.every(({ after, steps }) => getMedalWithSteps(level, steps, after) === medal)
@@ -107,6 +108,20 @@ function listCaseMistakes(level: CompiledLevel): readonly (readonly [Medal, Faul
       do: update,
     }),
   ];
+}
+
+/** Lists a run that takes a service offline for half an hour. */
+function listOutageMistakes(level: CompiledLevel): readonly (readonly [Medal, FaultyRunEntry])[] {
+  const world = getInitialWorld(level, 1);
+  const service = listScoredServices(world).find(({ users }) => users > 0);
+  const group = service && world.entities.group[service.group]?.name;
+  if (group === undefined) return [];
+  const steps = [
+    { wait: '1m', do: { type: 'offlineGroup', group } },
+    { wait: '30m', do: { type: 'onlineGroup', group } },
+  ];
+  const expect = { outcome: 'won', medal: 'bronze' } as const;
+  return [['bronze', { id: 'takes-service-offline', insert: [{ after: 'start', steps }], expect }]];
 }
 
 /** Returns the server-to-switch network cables, followed by the switches' power cords. */

@@ -11,12 +11,15 @@ export { listValueChanges } from './laws/changed-values.ts';
 export { checkHandoverLaws } from './laws/check-handover.ts';
 export { checkFaultyRuns, type LawCheck, listSeedsCoveringVariants } from './laws/check-laws.ts';
 export { checkEquivalentDesigns } from './laws/equivalent-designs.ts';
+export { planWeaknessChange } from './laws/weakness-changes.ts';
 export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 export { listMistakenStates, type MistakenState } from './mistaken-states.ts';
 export { createBlankLevelFiles } from './new-level.ts';
 export { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
 export { MIN_LAB_DEADLINE_MS, recordRepair } from './record-repair.ts';
+export { withRecordedTools } from './recorded-tools.ts';
 export { recordSetupSteps, recordSolutionSteps } from './recording.ts';
+export { listSetupFaults, type SetupFault } from './setup-faults.ts';
 export { setupToLevelFile, stepToLevelFile } from './setup-to-level-file.ts';
 export {
   computeStartingStateEdits,

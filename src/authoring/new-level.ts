@@ -17,7 +17,7 @@ deadline: 4h
 horizon: 720h
 mailUsers: 100
 certification: [70-284.run-clusters]
-tools: [cluster-administrator, event-viewer]
+tools: [cluster-administrator, event-viewer, command-prompt]
 
 devices:
   - { name: LAN-SW1, model: lan-switch-16, rack: A, unit: 14, on: true, uplink: true }

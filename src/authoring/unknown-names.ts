@@ -18,3 +18,13 @@ export function listUnknownConditionNames(world: World, need: Predicate | Constr
     ...servers.filter((name) => findEvsByName(world, name) === undefined),
   ];
 }
+
+/** Whether the fault that a condition waits to see repaired has occurred. */
+export const wasInjected = (
+  { events }: World,
+  need: { readonly faultKind: string; readonly target: string },
+): boolean =>
+  events.some(
+    ({ type, data }) =>
+      type === 'fault.struck' && data.faultKind === need.faultKind && data.hit === need.target,
+  );

@@ -32,7 +32,7 @@ import {
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
 import { findStartWarnings } from './find-start-warnings.ts';
 import { findUncheckedPlanValues } from './stated-values.ts';
-import { findUnknownConstraintName, listUnknownConditionNames } from './unknown-names.ts';
+import { findUnknownConstraintName, listUnknownConditionNames, wasInjected } from './unknown-names.ts';
 import { findClueProblems } from './validate-clues.ts';
 import { findDelegationProblems } from './validate-delegations.ts';
 import type {
@@ -105,7 +105,7 @@ export function* validateLevelIncrementally(
   for (let seed = 1; seed <= seeds; seed++) {
     validateSolution(level, seed, seed <= deepSeeds, state);
     // Every other run would fail for the same reason.
-    if (state.faults.some(({ code }) => code === 'objectiveName'))
+    if (state.faults.some(({ code }) => code === 'objectiveName' || code === 'objectiveFault'))
       return { faults: state.faults, remarks: [] };
     yield { done: ++done, of: total };
   }
@@ -205,9 +205,12 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   const stuck = report.objectives.filter(({ metAtMs, isBlocked }) => metAtMs === null && isBlocked !== true);
   for (const { id, predicate } of world.goal.objectives.filter((one) =>
     stuck.some(({ id }) => id === one.id),
-  ))
+  )) {
     for (const name of listUnknownConditionNames(world, predicate))
       addFinding('objectiveName', { objective: id, name });
+    if (predicate.kind === 'initialFaultRepaired' && !wasInjected(world, predicate))
+      addFinding('objectiveFault', { objective: id, kind: predicate.faultKind, target: predicate.target });
+  }
   if (report.design !== undefined) reportDesignShortfall(session, addFinding);
   else if (report.outcome !== 'won') addFinding('notWon', { open: formatUnmetObjectives(report) });
   else if (report.medal !== 'gold') addFinding('notGold', { medal: report.medal });

@@ -16,6 +16,7 @@ export const validationCodes = [
   'alternativeRefused',
   'constraintName',
   'objectiveName',
+  'objectiveFault',
   'unmet',
   'runRefused',
   'stepRefused',

@@ -1,5 +1,6 @@
 import type { LocatedClue } from '#domain';
 import type { Translate } from '#i18n';
+import { describeWeakness } from './conduct-text.ts';
 
 /** Says where a clue was found, as in "NODE2, System log, event 7000 at 09:02". */
 export function describeClue(
@@ -28,6 +29,11 @@ export function describeClue(
     if (lacks !== undefined) return text('command.lacks', { computer, line, value: lacks });
     return text('command.fails', { computer, line });
   }
+  if (clue.kind === 'weakness')
+    return text(clue.kind, {
+      console: translate(`consoles-cluadmin:desktop.console.${clue.console}`, {}),
+      weakness: describeWeakness({ weakness: clue.weakness, subject: clue.name }, translate),
+    });
   if (clue.kind === 'nodeRisk') return text(clue.kind, {});
   if (clue.kind === 'powerCord') return text(clue.kind, { name: clue.name, source: clue.source });
   return text('state' in clue ? `${clue.kind}.${clue.state.replace(' ', '')}` : clue.kind, {

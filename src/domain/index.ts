@@ -220,8 +220,6 @@ export type {
 
 // Logs
 
-export type { Clue, LocatedClue, StateClue } from './records/clue.ts';
-
 // Faults, objectives and scoring
 
 export { listUnsafeActs } from './run/conduct/record-unsafe-acts.ts';
@@ -239,6 +237,7 @@ export {
   listIntroducedWeaknesses,
   listWeaknessesSince,
 } from './run/handover/track-weaknesses.ts';
+export type { Clue, LocatedClue, StateClue } from './run/incident/clue.ts';
 export {
   answersByQuestion,
   type CauseKind,

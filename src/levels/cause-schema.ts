@@ -1,11 +1,9 @@
 import { z } from 'zod';
-import { causeKinds, causeRoles, faultKinds, faultSpecs, type WeaknessId, weaknessIds } from '#domain';
-import { clueSchema } from './clue-schema.ts';
+import { causeKinds, causeRoles, faultKinds, faultSpecs } from '#domain';
+import { clueSchema, weaknessIdSchema } from './clue-schema.ts';
 import { objectiveConditionSchema } from './condition-schema.ts';
 import { groupNameSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
 import { plannedSettingSchema } from './plan-schema.ts';
-
-export const weaknessIdSchema = z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]);
 
 const objectName = z.string().min(1).max(100);
 

@@ -270,6 +270,10 @@ function checkCondition(
     checkKnownName(need.whileDown, computerNames(level), 'computer', [...path, 'whileDown'], errors);
   if ('node' in need) checkKnownName(need.node, computerNames(level), 'computer', [...path, 'node'], errors);
   if ('part' in need) checkKnownName(need.part, listPartNames(level), 'part', [...path, 'part'], errors);
+  if (need.kind === 'causeFixed') {
+    const causes = (level.causes ?? []).flatMap(({ id, fixed }) => (fixed.length > 0 ? id : []));
+    checkKnownName(need.cause, causes, 'cause', [...path, 'cause'], errors);
+  }
   if (!('fault' in need)) return;
   const faults = listLevelFaults(level).map(({ fault }) => fault.id);
   checkKnownName(need.fault, faults, 'fault', [...path, 'fault'], errors);

@@ -1,5 +1,8 @@
 import { z } from 'zod';
-import type { Clue } from '#domain';
+import { type Clue, type WeaknessId, weaknessIds } from '#domain';
+import { consoleIds } from './console-ids.ts';
+
+export const weaknessIdSchema = z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]);
 
 const name = z.string().min(1).max(64);
 const computer = name.describe("A computer name, or {hit} for the target of the cause's fault.");
@@ -42,6 +45,14 @@ export const clueSchema = z.discriminatedUnion('kind', [
     .describe("A resource's state in Cluster Administrator."),
   namedClue('possibleOwners', 'A resource whose possible owners do not include every node.'),
   namedClue('networkRole', 'A network whose role excludes heartbeats.'),
+  z
+    .strictObject({
+      kind: z.literal('weakness'),
+      weakness: weaknessIdSchema,
+      name,
+      console: z.enum(consoleIds),
+    })
+    .describe('An object that has this weakness, and the console that shows the setting behind it.'),
   namedClue('store', 'A virtual server with a dismounted mailbox store.'),
   namedClue('sslRequired', 'A virtual server whose HTTP virtual server requires SSL.'),
   namedClue('hostHeader', 'A virtual server without a host header for the name that browsers use.'),

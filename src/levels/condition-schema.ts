@@ -135,6 +135,9 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
       "A setup step injected this kind of fault, and the damage is repaired. For a cluster-wide fault, the target is the cluster's name.",
     ),
   z
+    .strictObject({ kind: z.literal('causeFixed'), cause: slugSchema.describe('The ID of a cause.') })
+    .describe("The cause's `fixed` conditions have been met."),
+  z
     .strictObject({ kind: z.literal('redundancyRestored') })
     .describe('All mailboxes are accessible, and no single point of failure remains.'),
   z

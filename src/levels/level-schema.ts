@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { clientKinds } from '#domain';
 import { riskReportingModes } from '#domain/selectors';
-import { causeSchema, weaknessIdSchema } from './cause-schema.ts';
+import { causeSchema } from './cause-schema.ts';
 import { challengeSchema } from './challenge/challenge-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
+import { weaknessIdSchema } from './clue-schema.ts';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
 import { consoleIds } from './console-ids.ts';
 import { constraintSchema } from './constraint-schema.ts';

@@ -1,16 +1,14 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, inject, test } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { openEditor } from '../support/screens/editor-page.ts';
 import { exportRun, openWithFakeClock, waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 async function createLevel(template?: string, courseMap?: Page): Promise<Page> {
   const page = courseMap ?? (await sharedDesktopPage('#/course'));
-  if (template !== undefined)
-    await page.locator('select', { has: page.getByText('Blank level') }).selectOption(template);
-  await page.getByRole('button', { name: 'Create level' }).click();
-  await page.getByRole('heading', { name: /^Level editor/ }).waitFor();
+  await openEditor(page, template);
   return page;
 }
 
@@ -65,8 +63,9 @@ test('each kind of wrong input is reported at its field', async () => {
 
 test('a blank level lists what is missing, in one language', async () => {
   const page = await createLevel();
-  const summary = page.getByRole('region', { name: /^Fix \d+ problems/ });
+  const summary = page.getByRole('region', { name: 'Still to do' });
   await summary.waitFor();
+  expect(await page.locator('[aria-invalid=true], [data-kind=error]').count()).toBe(0);
   expect(await summary.getByRole('link').allTextContents()).toEqual([
     'Title (English): Fill in this field.',
     'One-line summary (English): Fill in this field.',

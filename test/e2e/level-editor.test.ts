@@ -6,6 +6,7 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { setSpeed } from '../support/play/controls.ts';
 import { CABLES } from '../support/play/level-one.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { openEditor } from '../support/screens/editor-page.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
 import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -65,7 +66,7 @@ async function win(page: Page): Promise<void> {
 
 test('a new level is created, validated, exported and completed in another browser', async () => {
   const page = await sharedGamePage('#/course');
-  await press(page, 'Create level');
+  await openEditor(page);
   await page.getByRole('heading', { name: 'Level editor: 30-my-level' }).waitFor();
   await write(page, 'Title', 'The sleeping node');
   await write(page, 'One-line summary', 'Somebody has switched a server off.');
@@ -123,7 +124,8 @@ test('a new level is created, validated, exported and completed in another brows
 
 test('the Active Directory faults start with a target that they can affect', async () => {
   const page = await sharedDesktopPage('#/course');
-  await press(page, 'Create level');
+  await openEditor(page, '02-two-of-everything');
+  await press(page, 'Remove Fault 1');
   await press(page, 'Add fault');
   const kind = page.getByRole('combobox').filter({ has: page.locator('option[value=objectDeleted]') });
   const readField = (name: string) => page.getByRole('textbox', { name, exact: true }).inputValue();
@@ -135,8 +137,7 @@ test('the Active Directory faults start with a target that they can affect', asy
 
 test('client access and firewall settings are edited in a copy of level 50', async () => {
   const page = await sharedDesktopPage('#/course');
-  await page.locator('select', { has: page.getByText('Blank level') }).selectOption('50-webmail-tickets');
-  await press(page, 'Create level');
+  await openEditor(page, '50-webmail-tickets');
   const field = (name: string) => page.getByRole('textbox', { name, exact: true });
   const enter = async (name: string, text: string) => {
     await field(name).fill(text);
@@ -164,8 +165,7 @@ test('client access and firewall settings are edited in a copy of level 50', asy
 
 test('a copy of a current cluster lab keeps its generation when its users are edited', async () => {
   const page = await sharedDesktopPage('#/course');
-  await page.locator('select', { has: page.getByText('Blank level') }).selectOption('70-patch-with-a-drain');
-  await press(page, 'Create level');
+  await openEditor(page, '70-patch-with-a-drain');
   const users = page.getByRole('textbox', { name: 'Users', exact: true });
   expect(await users.inputValue()).toBe('300');
   await users.fill('750');

@@ -1,19 +1,23 @@
 import {
   compileForEditorPlayMode,
+  compileParsedLevel,
   compileWithoutSimulation,
   createLevelFileReader,
   editYaml,
+  findSilverAndBronzeRuns,
   type ParsedLevel,
   parseLevelFiles,
   recordRepair,
 } from '#authoring';
 import { type Command, type FaultKind, faultSpecs, type World } from '#domain';
-import { areObjectivesMet, rows } from '#domain/selectors';
+import { areObjectivesMet, listFixWeaknesses, listUnfixedCauses, rows } from '#domain/selectors';
 import { ms, type Result } from '#kernel';
 import type { LevelWithFaultyRuns } from '#levels';
 import {
   createSession,
+  getInitialWorld,
   listActiveFaults,
+  previewRepair,
   type Session,
   sessionToScriptTarget,
   simulateUntil,
@@ -89,6 +93,30 @@ export function playRepair(session: Session): void {
   for (const { name } of rows(worldOf(session), 'group'))
     submitIfAllowed({ type: 'onlineGroup', group: name });
   waitForObjectives(HOUR_MS);
+}
+
+/** Submits a command as soon as it is allowed. Returns whether it was accepted. */
+export function submitWhenAllowed(session: Session, command: Command, patienceMs = HOUR_MS / 2): boolean {
+  const isAllowed = () => session.query(command).ok;
+  simulateUntil(sessionToScriptTarget(session), worldOf(session).now + patienceMs, isAllowed);
+  return isAllowed() && session.submit(command, 'trainee:1').ok;
+}
+
+/** Fixes the weaknesses behind the causes of a lab with the repairs that Help knows. */
+export function repairWeaknesses(session: Session): void {
+  const start = getInitialWorld(session.level, session.seed);
+  for (const cause of listUnfixedCauses(start))
+    for (const { weakness, subject } of listFixWeaknesses(worldOf(session), cause)) {
+      const steps = [...previewRepair(worldOf(session), { kind: 'weakness', weakness, subject }, start)];
+      for (const { command } of steps) submitWhenAllowed(session, command, HOUR_MS / 6);
+    }
+}
+
+/** Compiles finished files, with the faulty runs that "Validate" generates. */
+export function compileWithFaultyRuns(files: Files): LevelWithFaultyRuns {
+  const faultyRuns = findSilverAndBronzeRuns(unwrap(compileParsedLevel(parseFiles(files))));
+  const blunders = editYaml('', ['blunders'], faultyRuns);
+  return unwrap(compileParsedLevel(parseFiles({ ...files, 'blunders.yaml': blunders })));
 }
 
 /** Adds a ticket and the recorded repair, and returns the finished files. */

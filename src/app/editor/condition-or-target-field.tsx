@@ -1,44 +1,27 @@
 import { useTranslation } from 'react-i18next';
-import type { FaultKind } from '#domain';
+import { listSetupFaults } from '#authoring';
 import type { FormField, FormFieldsByKind, LevelFileInput } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
+import type { FieldDefaults } from './field-defaults.ts';
 import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
+import { SetupFaultField, selectSetupFault } from './setup-fault-field.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
 /** A condition, constraint or fault target from `level.yaml`: a `kind` and the fields for that kind. */
 export type ConditionOrFaultTarget = Readonly<Record<string, unknown>> & { readonly kind: string };
 
-/** Default values, by field name. */
-const defaults: Readonly<Record<string, unknown>> = {
-  evs: 'EVS1',
-  node: 'NODE1',
-  device: 'NODE1',
-  target: 'NODE1',
-  port: 'NODE1/nic1',
-  part: 'NODE1/psu1',
-  letter: 'R',
-  network: 'Public',
-  group: 'EVS1',
-  groups: ['EVS1', 'Cluster Group'],
-  resource: 'EVS1',
-  address: '10.1.0.41',
-  count: 1,
-  nodes: 2,
-  pack: 2,
-};
-
-const defaultFor = ({ name, type, choices }: FormField): unknown =>
+const defaultFor = ({ name, type, choices }: FormField, defaults: FieldDefaults): unknown =>
   defaults[name] ?? (type === 'number' ? 1 : type === 'choice' ? choices[0] : '');
 
 /** Creates a value of the given kind, with defaults for all required fields. */
 export function createConditionOrFaultTarget(
   forms: FormFieldsByKind,
   kind: string,
-  faults: readonly string[],
+  defaults: FieldDefaults,
 ): ConditionOrFaultTarget {
   const fields = (forms[kind] ?? []).filter(({ optional }) => !optional);
-  const values = fields.map((field) => [field.name, field.name === 'fault' ? faults[0] : defaultFor(field)]);
+  const values = fields.map((field) => [field.name, defaultFor(field, defaults)]);
   return { kind, ...Object.fromEntries(values) };
 }
 
@@ -55,9 +38,20 @@ export function ConditionOrFaultTargetField(props: {
   const { draft, state } = useLevelDraft();
   const { path, value, forms } = props;
   // A design challenge has exactly one condition, which no other level can use.
-  const isOffered = (kind: string) => (kind === 'designSubmitted') === (state.level.challenge !== undefined);
+  const isOffered = (kind: string) =>
+    (kind === 'designSubmitted') === (state.level.challenge !== undefined) &&
+    (kind !== 'causeFixed' || state.level.causes !== undefined);
   const kinds = props.kinds ?? Object.keys(forms).filter((kind) => kind === value.kind || isOffered(kind));
-  const faults = (state.level.faults ?? []).map(({ id }) => id);
+  const setKind = (kind: string) => {
+    const [setupFault] = kind === 'initialFaultRepaired' ? listSetupFaults(state.level) : [];
+    if (setupFault !== undefined) return draft.edit(selectSetupFault(path, setupFault));
+    const defaults = {
+      ...draft.getFieldDefaults(),
+      fault: state.level.faults?.[0]?.id,
+      cause: state.level.causes?.[0]?.id,
+    };
+    draft.edit([{ file: 'level.yaml', path, value: createConditionOrFaultTarget(forms, kind, defaults) }]);
+  };
   const nameOf = (kind: string) => t(`${props.labelKeyPrefix}.${kind}` as 'need.clusterFormed');
   return (
     <div className="editor-row">
@@ -66,9 +60,7 @@ export function ConditionOrFaultTargetField(props: {
         valueKeys={[toLevelKey(path)]}
         value={value.kind}
         options={kinds.map((id) => ({ id, label: nameOf(id) }))}
-        onChange={(kind) =>
-          draft.edit([{ file: 'level.yaml', path, value: createConditionOrFaultTarget(forms, kind, faults) }])
-        }
+        onChange={setKind}
       />
       <ConditionOrFaultTargetInputs path={path} value={value} forms={forms} />
     </div>
@@ -81,6 +73,7 @@ export function ConditionOrFaultTargetInputs({
   value,
   forms,
 }: Pick<Parameters<typeof ConditionOrFaultTargetField>[0], 'path' | 'value' | 'forms'>) {
+  if (value.kind === 'initialFaultRepaired') return <SetupFaultField path={path} value={value} />;
   return (forms[value.kind] ?? []).map((field) => (
     <ValueField key={field.name} field={field} path={[...path, field.name]} value={value[field.name]} />
   ));
@@ -112,11 +105,7 @@ function ValueField(props: {
         ]
       : choices.map((id) => ({
           id,
-          label: t(
-            name === 'faultKind'
-              ? `values:faultKind.${id as FaultKind}`
-              : choiceLabelKeys[id as FieldChoiceValue],
-          ),
+          label: t(choiceLabelKeys[id as FieldChoiceValue]),
         }));
   if (type === 'choices')
     return (

@@ -76,3 +76,9 @@ export function describeDraftError(error: LevelError): string {
   const { message, remedy } = describeLevelError(error, translate);
   return findFormMessage(error) ?? `${message} ${remedy}`;
 }
+
+/** Whether an error only says that a part of the level has not been written yet. */
+export const isUnwritten = ({ file, path, params: { cause } }: LevelError): boolean =>
+  file === 'level.yaml'
+    ? cause === 'emptyList' && path === 'objectives'
+    : (cause === 'emptyText' || cause === 'emptyList') && !/^(plan|information)\[/.test(path);

@@ -14,6 +14,7 @@ import {
   levelLanguages,
   type ScriptStepInput,
 } from '#levels';
+import { getInitialWorld } from '#session';
 import {
   compileParsedCustomLevel,
   encodeFilesAsUtf8,
@@ -32,6 +33,7 @@ import type { AppServices } from '../platform/services.ts';
 import type { CrossTabStore } from '../platform/store/cross-tab-store.ts';
 import { createStore, type Store } from '../platform/store/external-store.ts';
 import type { ErrorTarget } from './draft-errors.ts';
+import { type FieldDefaults, getFieldDefaults } from './field-defaults.ts';
 
 export type DraftLanguage = (typeof levelLanguages)[number];
 
@@ -193,12 +195,18 @@ export class LevelDraft {
 
   /** Returns the errors that prevent an authoring mode from opening. */
   problemsOf(mode: EditorPlayMode): readonly LocalizedLevelError[] {
-    const opened = compileForEditorPlayMode(
-      mode,
-      this.#parse(this.state.get().files),
-      getEditorPlayModeText(mode),
-    );
+    const opened = this.#open(mode);
     return opened.ok ? [] : opened.error.map(localizeLevelError);
+  }
+
+  /** Returns the values for a new condition or fault target. Simulates the setup steps to find the level's objects. */
+  getFieldDefaults(): FieldDefaults {
+    const opened = this.#open('start');
+    return getFieldDefaults(opened.ok ? getInitialWorld(opened.value, 1) : null);
+  }
+
+  #open(mode: EditorPlayMode) {
+    return compileForEditorPlayMode(mode, this.#parse(this.state.get().files), getEditorPlayModeText(mode));
   }
 
   #parse(files: LevelFileContents): ParsedLevel {

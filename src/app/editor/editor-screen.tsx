@@ -11,7 +11,7 @@ import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { ClientAccessSection } from './client-access-section.tsx';
 import { type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
-import { ErrorSummary } from './field-errors.tsx';
+import { ErrorSummary, ErrorSummaryButton } from './field-errors.tsx';
 import { HardwareSection } from './hardware-section.tsx';
 import { LabSteps } from './lab/lab-steps.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
@@ -79,6 +79,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
 
 function AllSettings() {
   const { t } = useTranslation('editor');
+  const { state } = useLevelDraft();
   return (
     <>
       <p className="app-text">{t('lead')}</p>
@@ -86,7 +87,18 @@ function AllSettings() {
       <LevelTextsSection />
       <LevelSettingsSection />
       <ContentSections />
-      <ValidationSection />
+      <ValidationSection
+        title={t('proof.title')}
+        text={t('proof.text')}
+        obstacle={
+          state.problems.length === 0 ? null : (
+            <>
+              <p>{t('check.first')}</p>
+              <ErrorSummaryButton />
+            </>
+          )
+        }
+      />
     </>
   );
 }

@@ -6,6 +6,7 @@ import {
   type LevelFileInput,
 } from '#levels';
 import { type ConditionOrFaultTarget, createConditionOrFaultTarget } from './condition-or-target-field.tsx';
+import type { FieldDefaults } from './field-defaults.ts';
 
 const forms = getFaultTargetFormFields();
 
@@ -29,9 +30,10 @@ export function adaptTarget(
   kind: FaultKind,
   current: ConditionOrFaultTarget,
   { directory, computers, disks }: Pick<LevelFileInput, 'directory' | 'computers' | 'disks'>,
+  defaults: FieldDefaults,
 ): ConditionOrFaultTarget {
   if (faultSpecs[kind].resourceType === 'Network Name')
-    return { kind: 'resource', resource: 'EVS1 Network Name' };
+    return { kind: 'resource', resource: defaults['resource'] ?? '' };
   if (faultSpecs[kind].targets === 'domainControllers')
     return { kind: 'device', device: directory.controller };
   if (kind === 'predictive' && !String(current['part']).includes('/bay'))
@@ -39,7 +41,7 @@ export function adaptTarget(
   const kinds = getFaultTargetKinds(kind);
   const target = kinds.includes(current.kind)
     ? current
-    : createConditionOrFaultTarget(forms, kinds[0] ?? 'cluster', []);
+    : createConditionOrFaultTarget(forms, kinds[0] ?? 'cluster', defaults);
   const used = (getTargetForms(kind)[target.kind] ?? []).filter(({ name }) => name in target);
   return {
     kind: target.kind,

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { faultKinds, faultSpecs } from '#domain';
-import { isAvailableIn } from '#domain/selectors';
+import { getGenerationRules, isAvailableIn } from '#domain/selectors';
 import { getFaultTargetKinds, getObjectiveFormFields, type LevelFileInput } from '#levels';
 import {
   type ConditionOrFaultTarget,
@@ -32,7 +32,9 @@ export function FaultsSection() {
         faults.map(({ id }) => id),
       ),
       kind: 'power',
-      target: { kind: 'ownerOfEvs' },
+      target: getGenerationRules(state.level).supportsExchange
+        ? { kind: 'ownerOfEvs' }
+        : { kind: 'node', node: state.level.computers[0]?.name },
       delay: ['5m', '10m'],
     };
     draft.edit(createAppendEdits('level.yaml', ['faults'], faults, [value]));
@@ -75,7 +77,9 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         options={faultKinds
           .filter((id) => id === fault.kind || isAvailableIn(state.level, faultSpecs[id]))
           .map((id) => ({ id, label: t(`values:faultKind.${id}`) }))}
-        onChange={(kind) => set({ kind, target: adaptTarget(kind, target, state.level) })}
+        onChange={(kind) =>
+          set({ kind, target: adaptTarget(kind, target, state.level, draft.getFieldDefaults()) })
+        }
       />
       <ConditionOrFaultTargetField
         label={t('editor:faults.target')}
@@ -95,7 +99,12 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
             id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),
         }))}
         onChange={(kind) =>
-          set({ when: kind === '' ? undefined : createConditionOrFaultTarget(conditions, kind, []) })
+          set({
+            when:
+              kind === ''
+                ? undefined
+                : createConditionOrFaultTarget(conditions, kind, draft.getFieldDefaults()),
+          })
         }
       />
       {when !== undefined && (

@@ -2,16 +2,20 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../platform/store/external-store.ts';
 import { ActionButton } from '../shell/controls/button.tsx';
-import { describeDraftError, type ErrorTarget, findErrorTarget } from './draft-errors.ts';
+import { describeDraftError, type ErrorTarget, findErrorTarget, isUnwritten } from './draft-errors.ts';
 import { useLevelDraft } from './use-level-draft.ts';
 
 const SUMMARY_ID = 'editor-problems';
 
-/** Returns the draft's errors with the places that show them. */
+/** Returns the draft's errors with the places that show them. Until a level has a solution, an empty part is a task. */
 function useLocatedErrors() {
   const { draft, state } = useLevelDraft();
   const targets = useStore(draft.errorTargets);
-  return state.problems.map((error) => ({ error, target: findErrorTarget(error, targets) }));
+  return state.problems.map((error) => ({
+    error,
+    target: findErrorTarget(error, targets),
+    isTask: state.solution.length === 0 && isUnwritten(error),
+  }));
 }
 
 /** Registers a control or section as the place for the errors in some values. Returns their messages. */
@@ -25,7 +29,7 @@ export function useFieldErrors(keys: readonly string[], target: Omit<ErrorTarget
     errorTargets.set([...errorTargets.get(), ...added]);
     return () => errorTargets.set(errorTargets.get().filter((one) => !added.includes(one)));
   }, [errorTargets, keyList, elementId, label, isSection]);
-  const own = useLocatedErrors().filter((one) => one.target?.elementId === elementId);
+  const own = useLocatedErrors().filter((one) => !one.isTask && one.target?.elementId === elementId);
   return [...new Set(own.map(({ error }) => describeDraftError(error)))];
 }
 
@@ -39,17 +43,22 @@ function focusElement(id: string): void {
 /** A button that shows the number of errors and leads to their summary. */
 export function ErrorSummaryButton() {
   const { t } = useTranslation('editor');
-  const { length } = useSummaryEntries();
-  if (length === 0) return null;
+  const entries = useSummaryEntries();
+  if (entries.length === 0) return null;
+  const hasErrors = entries.some(({ isTask }) => !isTask);
   return (
-    <ActionButton className="editor-problem-count" onPress={() => focusElement(SUMMARY_ID)}>
-      {t('check.title')} ({length})
+    <ActionButton
+      {...(hasErrors && { className: 'editor-problem-count' })}
+      onPress={() => focusElement(SUMMARY_ID)}
+    >
+      {t(hasErrors ? 'check.title' : 'check.tasks')} ({entries.length})
     </ActionButton>
   );
 }
 
 function useSummaryEntries() {
-  const entries = useLocatedErrors().map(({ error, target }) => ({
+  const entries = useLocatedErrors().map(({ error, target, isTask }) => ({
+    isTask,
     elementId: target?.elementId,
     label: target?.label ?? `${error.file}:${error.line}:${error.column} ${error.path}`,
     message: describeDraftError(error),
@@ -61,15 +70,20 @@ function useSummaryEntries() {
   return [...unique.values()].sort((a, b) => position(a) - position(b));
 }
 
-/** Lists the draft's errors, each with a link to its field. */
+/** Lists the draft's errors and remaining tasks, each with a link to its field. */
 export function ErrorSummary() {
   const { t } = useTranslation('editor');
   const entries = useSummaryEntries();
   if (entries.length === 0) return null;
+  const hasErrors = entries.some(({ isTask }) => !isTask);
   return (
-    <section className="app-notice editor-summary" data-kind="error" aria-labelledby={SUMMARY_ID}>
+    <section
+      className="app-notice editor-summary"
+      data-kind={hasErrors ? 'error' : undefined}
+      aria-labelledby={SUMMARY_ID}
+    >
       <h2 id={SUMMARY_ID} tabIndex={-1}>
-        {t('check.some', { count: entries.length })}
+        {hasErrors ? t('check.some', { count: entries.length }) : t('check.tasks')}
       </h2>
       <ul>
         {entries.map(({ elementId, label, message }) => (

@@ -38,7 +38,7 @@ export function ObjectivesSection() {
       'goal',
       objectives.map((one) => one.id),
     );
-    const need = createConditionOrFaultTarget(forObjectives, 'clusterFormed', []);
+    const need = createConditionOrFaultTarget(forObjectives, 'clusterFormed', { nodes: 2 });
     draft.edit([
       ...createAppendEdits('level.yaml', ['objectives'], objectives, [{ id, need }]),
       ...textEdits(state, ['objectives', id], { title: '', hints: ['', '', ''] }),
@@ -165,7 +165,7 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
       'step',
       steps.map((one) => one.id),
     );
-    const value = { id: step, need: createConditionOrFaultTarget(forSteps, 'cabled', []) };
+    const value = { id: step, need: createConditionOrFaultTarget(forSteps, 'cabled', {}) };
     draft.edit([
       ...createAppendEdits('level.yaml', path, steps, [value]),
       ...textEdits(state, ['objectives', id, 'steps', step], ''),

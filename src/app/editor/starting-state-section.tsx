@@ -5,7 +5,10 @@ import {
   recordSetupSteps,
   type StartingStateId,
   startingStates,
+  withRecordedTools,
 } from '#authoring';
+import { getGenerationRules } from '#domain/selectors';
+import type { LevelFileInput } from '#levels';
 import { ActionButton } from '../shell/controls/button.tsx';
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
@@ -20,29 +23,12 @@ export function StartingStateSection() {
   const { t } = useTranslation('editor');
   const { draft, state } = useLevelDraft();
   const { past } = state.level;
+  const { isServerCore } = getGenerationRules(state.level);
   const steps = past?.steps ?? [];
-  const ids = listStartingStateIds(state.level);
-  const chosen: StartingStateId | 'own' =
-    ids.find((id) => startingStates[id].presets.join() === (past?.presets ?? []).join()) ?? 'own';
   const edit = (path: readonly string[], value: unknown) => ({ file: 'level.yaml', path, value });
   return (
     <EditorSection id="start" values={[toLevelKey(['past'])]} title={t('start.title')} text={t('start.text')}>
-      <LevelSelectField
-        label={t('start.ready')}
-        valueKeys={[toLevelKey(['past', 'presets']), 'presets/']}
-        value={chosen}
-        options={[
-          ...ids.map((id) => ({ id: id as StartingStateId | 'own', label: t(`start.combination.${id}`) })),
-          ...(chosen === 'own' ? [{ id: chosen, label: t('start.own') }] : []),
-        ]}
-        onChange={(id) => {
-          if (id === 'own') return;
-          draft.edit(
-            computeStartingStateEdits(state.level, id).map((one) => ({ file: 'level.yaml', ...one })),
-          );
-        }}
-      />
-      <p className="app-hint">{t('start.needs')}</p>
+      {suitsPresets(state.level) && <PresetField />}
       {steps.length > 0 && (
         <div className="app-row">
           <p>{t('start.steps', { count: steps.length })}</p>
@@ -69,6 +55,9 @@ export function StartingStateSection() {
                 ...(past === undefined ? [edit(['past'], {})] : []),
                 ...createAppendEdits('level.yaml', ['past', 'steps'], steps, played.steps),
                 edit(['past', 'lasts'], played.lasts),
+                ...(isServerCore
+                  ? []
+                  : [edit(['tools'], withRecordedTools(state.level.tools ?? [], session))]),
               ]);
             },
           },
@@ -76,5 +65,40 @@ export function StartingStateSection() {
       />
       <EditorPlayModeButton mode="start" text={t('start.open')} />
     </EditorSection>
+  );
+}
+
+/** The presets name their servers, so they cannot be combined with the setup steps of a cluster with other names. */
+const suitsPresets = ({ past, computers = [] }: LevelFileInput): boolean =>
+  (past?.steps ?? []).length === 0 ||
+  (past?.presets ?? []).length > 0 ||
+  computers.some(({ name }) => name === 'NODE1');
+
+function PresetField() {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useLevelDraft();
+  const { past } = state.level;
+  const ids = listStartingStateIds(state.level);
+  const chosen: StartingStateId | 'own' =
+    ids.find((id) => startingStates[id].presets.join() === (past?.presets ?? []).join()) ?? 'own';
+  return (
+    <>
+      <LevelSelectField
+        label={t('start.ready')}
+        valueKeys={[toLevelKey(['past', 'presets']), 'presets/']}
+        value={chosen}
+        options={[
+          ...ids.map((id) => ({ id: id as StartingStateId | 'own', label: t(`start.combination.${id}`) })),
+          ...(chosen === 'own' ? [{ id: chosen, label: t('start.own') }] : []),
+        ]}
+        onChange={(id) => {
+          if (id === 'own') return;
+          draft.edit(
+            computeStartingStateEdits(state.level, id).map((one) => ({ file: 'level.yaml', ...one })),
+          );
+        }}
+      />
+      <p className="app-hint">{t('start.needs')}</p>
+    </>
   );
 }

@@ -90,6 +90,8 @@ export type Predicate =
   | { readonly kind: 'faultMended'; readonly fault: string }
   /** A setup step injected this fault on the object named `target`, and the damage is repaired. */
   | { readonly kind: 'initialFaultRepaired'; readonly faultKind: FaultKind; readonly target: string }
+  /** The `fixed` conditions of this cause have been met. */
+  | { readonly kind: 'causeFixed'; readonly cause: string }
   | { readonly kind: 'redundancyRestored' }
   /** Failback is enabled for the group, and the group is online and not about to move (P-3, A-7). */
   | {

@@ -288,6 +288,11 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
       ) && faultSpecs[faultKind].healed(world, target),
       'faultRemains',
     ),
+  causeFixed: ({ goal }, { cause }) =>
+    missingUnless(
+      goal.incident?.causes.some(({ id, fixedAt }) => id === cause && fixedAt !== null) === true,
+      'faultRemains',
+    ),
   mailboxesOn: (world, predicate) => {
     const { evs, atLeast: wanted } = predicate;
     const actual = countMailboxesOn(world, predicate);

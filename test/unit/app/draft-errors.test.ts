@@ -99,9 +99,9 @@ describe('fault targets', () => {
   });
 
   it('drops unused fields and adds required ones when the fault kind changes', () => {
-    expect(adaptTarget('firewall', firewall, level)).toEqual(firewall);
-    expect(adaptTarget('multicastArp', firewall, level)).toEqual({ kind: 'cluster' });
-    expect(adaptTarget('cut', firewall, level)).toEqual({
+    expect(adaptTarget('firewall', firewall, level, { network: 'Public' })).toEqual(firewall);
+    expect(adaptTarget('multicastArp', firewall, level, { network: 'Public' })).toEqual({ kind: 'cluster' });
+    expect(adaptTarget('cut', firewall, level, { network: 'Public' })).toEqual({
       kind: 'network',
       network: 'Public',
       between: [['A'], ['B']],

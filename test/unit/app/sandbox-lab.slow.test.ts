@@ -1,12 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import {
-  compileParsedLevel,
-  editYaml,
-  findSilverAndBronzeRuns,
-  recordFaultyRun,
-  recordRepair,
-  validateLevel,
-} from '#authoring';
+import { recordFaultyRun, recordRepair, validateLevel } from '#authoring';
 import type { Command, FaultKind, FaultOnTarget, World } from '#domain';
 import { freeSpaceAtPathMb, gradeDiagnosis, rows } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
@@ -40,12 +33,12 @@ import {
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { faultKindsOf2003 } from '../../support/fault-kinds.ts';
 import {
+  compileWithFaultyRuns,
   compileWithPlaceholders,
   createFiles,
   finishLab,
   listOffersByKind,
   openRecording,
-  parseFiles,
   playRepair,
   unwrap,
   wait,
@@ -164,10 +157,7 @@ describe('a sandbox lab', () => {
     const files = createFiles(analyzeRun(run));
     const recording = openRecording(files);
     playRepair(recording);
-    const finished = finishLab(files, recording);
-    const faultyRuns = findSilverAndBronzeRuns(unwrap(compileParsedLevel(parseFiles(finished))));
-    const blunders = editYaml('', ['blunders'], faultyRuns);
-    const level = unwrap(compileParsedLevel(parseFiles({ ...finished, 'blunders.yaml': blunders })));
+    const level = compileWithFaultyRuns(finishLab(files, recording));
     expect(validateLevel(level, { seeds: 3, deepSeeds: 1 })).toMatchObject({ faults: [], remarks: [] });
     const grade = (component: string, cause: 'hardwareFailure' | 'windowsHang') => {
       const trainee = recording.fork(worldOf(recording).now);
@@ -236,6 +226,7 @@ describe('a sandbox lab', () => {
 
   it('names a server that was stopped before the fault, which no objective restores', () => {
     const run = start('nlb');
+    submit(run, { type: 'deleteNlbHost', node: 'WEB2' });
     submit(run, { type: 'holdPowerButton', device: 'WEB2' });
     wait(run, MINUTE_MS);
     inject(run, { fault: 'power', target: { kind: 'node', node: 'WEB1' } });

@@ -192,7 +192,7 @@ describe('a lab from a part fault', () => {
       'LAN-SW1/psu1',
       'ARRAY1/psu2/cable',
     ])
-      expect(analyzeRun(startWith('part', part)).causes, part).toMatchObject([{ hit: part }]);
+      expect(analyzeRun(startWith('part', part)).causes, part).toMatchObject([{ injected: { hit: part } }]);
   });
 
   it('keeps ratings and zoning', () => {

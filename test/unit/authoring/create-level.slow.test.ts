@@ -3,24 +3,28 @@ import {
   compileForEditorPlayMode,
   compileParsedLevel,
   computeHardwareEdits,
+  computeStartingStateEdits,
   createBlankLevelFiles,
   createLevelFileReader,
   defaultValidationOptions,
   type EditorPlayMode,
   editYaml,
   findSilverAndBronzeRuns,
+  listSetupFaults,
   type ParsedLevel,
   parseLevelFiles,
   recordFaultyRun,
   recordSetupSteps,
   recordSolutionSteps,
   validateLevel,
+  withRecordedTools,
 } from '#authoring';
 import type { Command, PortId } from '#domain';
 import { ms } from '#kernel';
 import type { LevelFileInput, LevelWithFaultyRuns } from '#levels';
 import { createSession, type Session } from '#session';
 import { adaptTarget } from '../../../src/app/editor/fault-targets.ts';
+import { getFieldDefaults } from '../../../src/app/editor/field-defaults.ts';
 import { type LevelFileKey, levelFileNames, readLevelFile } from '../../levels/support.ts';
 import { readLevelsSubfolder } from './level-files.ts';
 
@@ -89,7 +93,7 @@ it('keeps RAID sets, the cart and a part fault while the hardware is edited', ()
   const getLevel = () => draft.parsed().sources.level as LevelFileInput;
   draft.edit('level.yaml', ['disks', 0, 'raid'], { level: 1, drives: 2 });
   draft.edit('level.yaml', ['spares'], { stock: [{ part: 'drive' }] });
-  const target = adaptTarget('predictive', { kind: 'ownerOfEvs' }, getLevel());
+  const target = adaptTarget('predictive', { kind: 'ownerOfEvs' }, getLevel(), {});
   expect(target).toEqual({ kind: 'part', part: 'ARRAY1/bay1' });
   draft.edit('level.yaml', ['faults'], [{ id: 'drive', kind: 'predictive', target, delay: ['1m', '1m'] }]);
   expect(computeHardwareEdits(draft.open('build').frame().world, getLevel())).toEqual([]);
@@ -204,5 +208,52 @@ describe('creating a level by recording', () => {
 
     draft.edit('blunders.yaml', ['blunders'], findSilverAndBronzeRuns(compiled));
     expect(validateLevel(draft.compiled(), defaultValidationOptions)).toEqual({ faults: [], remarks: [] });
+  });
+});
+
+describe('recorded setup steps', () => {
+  function createCluster() {
+    const draft = new Draft();
+    const getLevel = () => draft.parsed().sources.level as LevelFileInput;
+    for (const { path, value } of computeStartingStateEdits(getLevel(), 'mail'))
+      draft.edit('level.yaml', path, value);
+    return { draft, getLevel, site: draft.open('start') };
+  }
+
+  it('turn an unplugged cable into a fault whose repair an objective can require', () => {
+    const { draft, getLevel, site } = createCluster();
+    site.submit({ type: 'disconnectCable', port: 'NODE2/hba1' }, 'trainee:1');
+    const { steps, lasts } = recordSetupSteps(site);
+    draft.edit('level.yaml', ['past', 'steps'], steps);
+    draft.edit('level.yaml', ['past', 'lasts'], lasts);
+    const { edits, ...fault } = listSetupFaults(getLevel())[0] ?? expect.unreachable();
+    draft.edit(
+      'level.yaml',
+      ['objectives'],
+      [{ id: 'fix', need: { kind: 'initialFaultRepaired', ...fault } }],
+    );
+    const options = { seeds: 1, deepSeeds: 1 };
+    const { faults } = validateLevel({ ...draft.open('solve').level, blunders: [] }, options);
+    expect(faults.map(({ code }) => code)).toContain('objectiveFault');
+    for (const { path, value } of edits) draft.edit('level.yaml', path, value);
+    expect(listSetupFaults(getLevel())).toEqual([{ ...fault, edits: [] }]);
+    const run = draft.open('solve');
+    const to = getLevel().cables?.find(({ from }) => from === 'NODE2/hba1')?.to as PortId;
+    expect(
+      run.submit({ type: 'connectCable', cableKind: 'fc', from: 'NODE2/hba1', to }, 'trainee:1').ok,
+    ).toBe(true);
+    expect(run.frame().world.goal.objectives).toMatchObject([{ metAt: 0 }]);
+  });
+
+  it('add the consoles in which trainees can undo them', () => {
+    const { site } = createCluster();
+    site.submit({ type: 'pauseNode', node: 'NODE2' }, 'trainee:1');
+    expect(withRecordedTools(['dns'], site)).toEqual(['dns', 'cluster-administrator', 'command-prompt']);
+  });
+
+  it('supply the names with which a new condition starts', () => {
+    const readDefaults = (site: Session) => getFieldDefaults(site.frame().world);
+    expect(readDefaults(createCluster().site)).toMatchObject({ evs: 'EVS1', resource: 'EVS1 Network Name' });
+    expect(JSON.stringify(readDefaults(new Draft().open('start')))).not.toContain('EVS1');
   });
 });

@@ -1,17 +1,17 @@
 import { useTranslation } from 'react-i18next';
 import { defaultValidationOptions, type LevelValidationResult, type ValidationFinding } from '#authoring';
 import { describeLevelValidationFinding } from '#content';
-import { translate } from '#i18n';
+import { type Translate, translate } from '#i18n';
 import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { loadCustomLevel } from './load-custom-level.ts';
 import { useLevelValidation } from './use-level-validation.ts';
 import './validation-panel.css';
 
-/**
- * Validates a custom level while mounted, and reports the findings with the same messages as the command
- * line.
- */
+/** A message with the suffix `_editor` names the editor's controls instead of the level's files. */
+const translateForEditor: Translate = (key, params) => translate(key, { context: 'editor', ...params });
+
+/** Validates a custom level while mounted, and reports the findings. */
 export function ValidationPanel(props: {
   readonly levelId: string;
   readonly onClose: () => void;
@@ -70,7 +70,7 @@ function Findings({ list }: { readonly list: readonly ValidationFinding[] }) {
   return (
     <ul>
       {[...first].map(([key, finding]) => (
-        <li key={key}>{describeLevelValidationFinding(finding, translate)}</li>
+        <li key={key}>{describeLevelValidationFinding(finding, translateForEditor)}</li>
       ))}
     </ul>
   );

@@ -2,7 +2,7 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import { canOpenEditor } from '../../platform/routes/page-host.ts';
-import { CreateLevelForm } from './create-level-form.tsx';
+import { CreateLevelButton } from './create-level-button.tsx';
 import { LevelImportPanel } from './import-levels.tsx';
 import { LevelCard } from './level-card.tsx';
 import type { CourseLevel } from './use-course-levels.ts';
@@ -26,7 +26,7 @@ export function CustomLevelsSection(props: {
         {t('own.title')}
       </h2>
       <LevelImportPanel />
-      {canOpenEditor() && <CreateLevelForm />}
+      {canOpenEditor() && <CreateLevelButton />}
       {props.levels.length > 0 && (
         <ol className="course-levels own-levels">
           {props.levels.map((level) => (

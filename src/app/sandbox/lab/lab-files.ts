@@ -6,32 +6,18 @@ import {
   stepToLevelFile,
 } from '#authoring';
 import { findAffectedObjectName, type InitialMailboxLayout, type World, type WorldSetup } from '#domain';
-import {
-  causeKindsByFault,
-  isWindowsRunning,
-  listClusterNodes,
-  listCurrentRiskReasons,
-  nodeState,
-  rows,
-} from '#domain/selectors';
+import { countAllAffectedUsers, getGenerationRules, rows } from '#domain/selectors';
 import { t } from '#i18n';
 import { type LevelText, levelSizeLimits, msToDuration } from '#levels';
 import { fullLog, getBackupPolicy, type Session } from '#session';
 import type { LevelFileContents } from '../../game/custom-levels/level-store.ts';
 import { CHALLENGE_DESIGN, findSandboxId } from '../../platform/routes/sandbox-ids.ts';
-import { formatFault } from '../fault-labels.ts';
-import type { LabCause, RunAnalysis } from './analyze-run.ts';
+import type { RunAnalysis } from './analyze-run.ts';
+import { listObjectives, toCauseId } from './lab-objectives.ts';
 
 /** The time limit until a repair has been recorded. It allows for the longest repairs. */
 const RECORDING_DEADLINE = '24h';
 const MAX_TITLE_LENGTH = 60;
-
-const causeId = (index: number): string => `cause-${index + 1}`;
-const isRepaired = ({ fault, hit }: LabCause) => ({
-  kind: 'initialFaultRepaired',
-  faultKind: fault.fault,
-  target: hit,
-});
 
 const toYaml = (entries: Readonly<Record<string, unknown>>): string =>
   Object.entries(entries)
@@ -40,7 +26,7 @@ const toYaml = (entries: Readonly<Record<string, unknown>>): string =>
 
 /**
  * Returns the files of a case that starts in the analyzed state. The run's commands and faults become setup
- * steps. The ticket and the reference solution are left for the instructor.
+ * steps. The reference solution is left for the instructor.
  */
 export function createLabFiles(
   analysis: RunAnalysis,
@@ -48,29 +34,28 @@ export function createLabFiles(
   language: string,
   sandboxText: Pick<LevelText, 'title' | 'plan'>,
 ): LevelFileContents {
-  const { session, causes } = analysis;
+  const { session, causes, healthy } = analysis;
   const objectives = listObjectives(analysis);
   const { world } = session.frame();
-  const plan = derivePlannedSettings(sandboxText.plan, world);
+  // The plan must not require a value that a mistake has set.
+  const plan = derivePlannedSettings(sandboxText.plan, healthy);
   const level = {
     id,
     chapter: 'cases',
     course: { minutes: 10 + 10 * causes.length, difficulty: 2, skills: ['diagnosis'] },
     deadline: RECORDING_DEADLINE,
     horizon: '720h',
-    certification: ['70-284.run-clusters'],
+    certification: [world.generation === undefined ? '70-284.run-clusters' : 'server-plus.troubleshooting'],
     monitoring: 'alarms',
-    tools: session.level.tools,
+    tools: getGenerationRules(world).isServerCore ? ['powershell'] : session.level.tools,
     ...setupToLevelFile(getSetupAtStart(session)),
     ...(plan.length > 0 && { plan }),
     objectives: objectives.map(({ text: _, ...objective }) => objective),
     // Otherwise, reporting every possible fault to the technician could earn gold.
     constraints: [{ kind: 'noNeedlessCalls' }],
-    causes: causes.map((cause, index) => {
-      const [kind, ...otherKinds] = causeKindsByFault[cause.fault.fault];
-      const { components, clues } = cause;
+    causes: causes.map(({ kinds: [kind, ...otherKinds], components, fixed, clues }, index) => {
       const graded = { role: 'root', kind, ...(otherKinds.length > 0 && { otherKinds }), components };
-      return { id: causeId(index), ...graded, fixed: [isRepaired(cause)], required: true, clues };
+      return { id: toCauseId(index), ...graded, fixed, required: true, clues };
     }),
     past: recordHistory(analysis),
   };
@@ -82,12 +67,10 @@ export function createLabFiles(
   const text = {
     title: title.slice(0, MAX_TITLE_LENGTH),
     summary: t('lab:text.summary'),
-    briefing: [],
+    briefing: [t(countAllAffectedUsers(world) > 0 ? 'lab:text.ticket' : 'lab:text.ticketWithoutOutage')],
     plan: sandboxText.plan,
     objectives: Object.fromEntries(objectives.map((objective) => [objective.id, objective.text])),
-    causes: Object.fromEntries(
-      causes.map(({ fault }, index) => [causeId(index), { summary: formatFault(world, fault) }]),
-    ),
+    causes: Object.fromEntries(causes.map(({ summary }, index) => [toCauseId(index), { summary }])),
     lessons: [],
   };
   return {
@@ -106,49 +89,6 @@ export function describeOversizedDesign({ devices, computers }: WorldSetup): str
   if (devices.length > limits.devices)
     return t('lab:dialog.tooManyDevices', { actual: devices.length, limit: limits.devices });
   return null;
-}
-
-/** Lists a repair for each cause, followed by the service and redundancy that the cluster had before. */
-function listObjectives({ causes, healthy, session }: RunAnalysis) {
-  const textOf = (key: 'repair' | 'service' | 'redundancy' | 'nodes' | 'server') => ({
-    title: t(`lab:text.${key}.title`),
-    hints: [t(`lab:text.${key}.clue`), t(`lab:text.${key}.approach`), ['{fixes}']],
-  });
-  const repairs = causes.map((cause, index) => ({
-    id: `repair-${index + 1}`,
-    need: isRepaired(cause),
-    text: {
-      ...textOf('repair'),
-      ...(causes.length > 1 && { title: t('lab:text.repair.numbered', { number: index + 1 }) }),
-    },
-  }));
-  const after = repairs.map(({ id }) => id);
-  const restore = (id: 'service' | 'redundancy' | 'nodes', need: object) => ({
-    id,
-    need,
-    after,
-    text: textOf(id),
-  });
-  const hasUsers = rows(healthy, 'evs').some(({ users }) => users > 0);
-  const nodes = listClusterNodes(healthy).filter(({ id }) => nodeState(healthy, id) === 'Up').length;
-  // No other objective notices a stopped server outside the cluster, such as one of several front ends.
-  const stoppedServers = rows(healthy, 'node').filter(
-    ({ id, clusterMember }) =>
-      !clusterMember && isWindowsRunning(healthy, id) && !isWindowsRunning(session.frame().world, id),
-  );
-  const isRedundant = hasUsers && listCurrentRiskReasons(healthy).length === 0;
-  return [
-    ...repairs,
-    ...(hasUsers ? [restore('service', { kind: 'everyoneServed' })] : []),
-    ...(isRedundant ? [restore('redundancy', { kind: 'redundancyRestored' })] : []),
-    ...(!isRedundant && nodes > 0 ? [restore('nodes', { kind: 'clusterFormed', nodes })] : []),
-    ...stoppedServers.map(({ name }, index) => ({
-      id: `server-${index + 1}`,
-      need: { kind: 'nodeRunning', node: name },
-      after,
-      text: textOf('server'),
-    })),
-  ];
 }
 
 /** Moves time 0 to the session's present, so that the clock and the transaction logs continue from there. */
@@ -190,7 +130,7 @@ function recordHistory({ session, causes }: RunAnalysis) {
   const log = fullLog(session);
   const entries = log.filter((_, index) => verdicts.at(index - log.length)?.type === 'command.accepted');
   // A cable is unplugged at the end that its objective checks.
-  for (const { fault, hit } of causes.filter((cause) => cause.fault.fault === 'cable')) {
+  for (const fault of causes.flatMap(({ injected }) => (injected?.fault === 'cable' ? injected : []))) {
     const index = entries.findLastIndex(
       ({ command }) =>
         command.type === 'injectFault' &&
@@ -199,7 +139,11 @@ function recordHistory({ session, causes }: RunAnalysis) {
           findAffectedObjectName(world, 'cable', fault.target),
     );
     const entry = entries[index];
-    const command = { type: 'injectFault', fault: 'cable', target: { kind: 'port', port: hit } } as const;
+    const command = {
+      type: 'injectFault',
+      fault: 'cable',
+      target: { kind: 'port', port: fault.hit },
+    } as const;
     if (entry !== undefined) entries[index] = { ...entry, command };
   }
   return {

@@ -8,7 +8,6 @@ import { afterPaint } from '../../shell/after-paint.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { DialogActions, DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
-import { formatFault } from '../fault-labels.ts';
 import { analyzeRun, listUngradedStoppedServers, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
 import { describeOversizedDesign } from './lab-files.ts';
 import { type SaveLabError, saveLab } from './save-lab.ts';
@@ -32,7 +31,7 @@ export function SaveAsLabDialog({ run, onClose }: Props) {
   );
 }
 
-/** Shows which of the run's faults can be graded, and creates the lab. */
+/** Shows which of the run's faults and mistakes can be graded, and creates the lab. */
 function CreateLabDialog({ run, onClose }: Props) {
   const { t } = useTranslation(['lab', 'sandbox', 'app']);
   const services = useServices();
@@ -52,13 +51,11 @@ function CreateLabDialog({ run, onClose }: Props) {
     <ModalDialog title={t('sandbox:lab.save')} onClose={onClose}>
       <div className="save-as-lab">
         <div role="status" className="save-as-lab">
-          {analysis !== null && <FaultSummary analysis={analysis} />}
+          {analysis !== null && <CauseSummary analysis={analysis} />}
           {progress !== null && <p>{progress}</p>}
         </div>
         {progress !== null && <progress aria-label={progress} />}
-        {analysis !== null && state !== 'idle' && state !== 'creating' && (
-          <SaveError error={state} run={analysis.session} />
-        )}
+        {state !== 'idle' && state !== 'creating' && <SaveError error={state} />}
       </div>
       <DialogActions>
         <ActionButton onPress={onClose}>
@@ -78,10 +75,9 @@ function CreateLabDialog({ run, onClose }: Props) {
   );
 }
 
-function FaultSummary({ analysis }: { readonly analysis: RunAnalysis }) {
+function CauseSummary({ analysis }: { readonly analysis: RunAnalysis }) {
   const { t } = useTranslation('lab');
-  const { session, causes, ungraded } = analysis;
-  const { world } = session.frame();
+  const { causes, ungraded } = analysis;
   const stopped = listUngradedStoppedServers(analysis);
   if (causes.length + ungraded.length === 0) return <p>{t('dialog.noFaults')}</p>;
   return (
@@ -91,8 +87,8 @@ function FaultSummary({ analysis }: { readonly analysis: RunAnalysis }) {
           <p>{t('dialog.lead', { minutes: SETTLE_MS / 60_000 })}</p>
           <h3>{t('dialog.graded')}</h3>
           <ul>
-            {causes.map(({ fault }) => (
-              <li key={fault.id}>{formatFault(world, fault)}</li>
+            {causes.map(({ summary, kinds }) => (
+              <li key={`${summary} ${kinds}`}>{summary}</li>
             ))}
           </ul>
           {stopped.length > 0 && (
@@ -106,9 +102,9 @@ function FaultSummary({ analysis }: { readonly analysis: RunAnalysis }) {
         <>
           <h3>{t('dialog.ungraded')}</h3>
           <ul>
-            {ungraded.map(({ fault, reason }) => (
-              <li key={fault.id}>
-                {formatFault(world, fault)}
+            {ungraded.map(({ summary, reason }) => (
+              <li key={summary}>
+                {summary}
                 <p className="save-as-lab-note">{t(`ungraded.${reason}`)}</p>
               </li>
             ))}
@@ -120,12 +116,11 @@ function FaultSummary({ analysis }: { readonly analysis: RunAnalysis }) {
   );
 }
 
-function SaveError({ error, run }: { readonly error: 'failed' | SaveLabError; readonly run: Session }) {
+function SaveError({ error }: { readonly error: 'failed' | SaveLabError }) {
   const { t } = useTranslation('lab');
   if (error !== 'failed' && error.kind === 'invalid')
     return <LevelErrorList title={t('dialog.invalid')} problems={error.problems} />;
-  const faults =
-    error === 'failed' ? [] : error.causes.map(({ fault }) => formatFault(run.frame().world, fault));
+  const faults = error === 'failed' ? [] : error.causes.map(({ summary }) => summary);
   return (
     <p className="app-notice" data-kind="error" role="alert">
       {error === 'failed' ? t('dialog.failed') : t('dialog.notReproduced', { faults: faults.join(', ') })}

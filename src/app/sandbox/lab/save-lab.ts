@@ -15,14 +15,16 @@ import { getEditorPlayModeText } from '../../game/custom-levels/load-custom-leve
 import { createRandomSeed } from '../../game/random-seed.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { toCustomLevelId } from '../../platform/store/custom-level-index.ts';
-import { type LabCause, needsRepair, type RunAnalysis } from './analyze-run.ts';
+import type { RunAnalysis } from './analyze-run.ts';
+import { needsRepair } from './fault-causes.ts';
+import type { LabCause } from './lab-cause.ts';
 import { createLabFiles } from './lab-files.ts';
 
 export type SaveLabError =
   | { readonly kind: 'invalid'; readonly problems: readonly LocalizedLevelError[] }
   | { readonly kind: 'notReproduced'; readonly causes: readonly LabCause[] };
 
-/** Stores the lab as a custom level, after checking that its setup steps reproduce the faults. Returns its ID. */
+/** Stores the lab as a custom level, after checking that its setup steps reproduce the causes. Returns its ID. */
 export async function saveLab(
   services: AppServices,
   analysis: RunAnalysis,
@@ -36,7 +38,11 @@ export async function saveLab(
   const level = compileForEditorPlayMode('solve', parsed, getEditorPlayModeText('solve'));
   if (!level.ok) return err({ kind: 'invalid', problems: level.error.map(localizeLevelError) });
   const world = getInitialWorld(level.value, 1);
-  const causes = analysis.causes.filter(({ fault, hit }) => !needsRepair(world, fault.fault, hit));
+  const causes = analysis.causes.filter(({ injected }, index) =>
+    injected === undefined
+      ? world.goal.incident?.causes[index]?.fixedAt !== null
+      : !needsRepair(world, injected.fault, injected.hit),
+  );
   if (causes.length > 0) return err({ kind: 'notReproduced', causes });
   const levelId = toCustomLevelId(id);
   await saveCustomLevel(services, levelId, files, summarizeCustomLevel(compileParsedCustomLevel(parsed)));

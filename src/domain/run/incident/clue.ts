@@ -1,5 +1,6 @@
 import type { SimTime } from '#kernel';
-import type { WindowsLogName } from './windows-event-catalog.ts';
+import type { WindowsLogName } from '../../records/windows-event-catalog.ts';
+import type { WeaknessId } from '../weaknesses/weakness-id.ts';
 
 /** An entry in one of a computer's event logs. Without `computer`, any computer can log it. */
 interface EventClue {
@@ -67,6 +68,13 @@ export type StateClue =
   | { readonly kind: 'systemDisk'; readonly name: string }
   /** The computer's screen shows that Windows has stopped responding. */
   | { readonly kind: 'screen'; readonly name: string }
+  /** A console shows the setting behind a weakness of the object. */
+  | {
+      readonly kind: 'weakness';
+      readonly weakness: WeaknessId;
+      readonly name: string;
+      readonly console: string;
+    }
   /** The "At risk" indicator reports that no other node can take over. */
   | { readonly kind: 'nodeRisk' };
 
