@@ -5,7 +5,8 @@ import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, findInMenu, joinClass, openCoursePage, tabAndPress } from '../support/class/pages.ts';
-import { blockRackScene } from '../support/screens/game-page.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { blockRackScene, expandDebrief } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const TICKET = 'Monitoring says: <b>one storage path</b> is down. #4711';
@@ -80,4 +81,45 @@ it('turns a sandbox situation into a graded lab in a course', async () => {
   expect(
     [page, anna].flatMap(pageProblems).filter((problem) => !/ERR_FAILED|\/scene-/.test(problem)),
   ).toEqual([]);
+});
+
+it('turns a configuration mistake on a current cluster into a lab', async () => {
+  const page = await openPage();
+  const enter = async (line: string) => {
+    await new DesktopDriver(page).openScreen('NODE1');
+    await page.getByLabel(/^Command line on NODE1/).fill(line);
+    await page.keyboard.press('Enter');
+  };
+  await page.goto(`${fixture.server.url}/#/course`);
+  await button(page, 'Create level').click();
+  expect(await findScreenProblems(page, 'create level')).toEqual([]);
+  await page.getByRole('link', { name: 'Open sandbox' }).click();
+  await page.locator('a[href$="sandbox/file-server"]').first().click();
+  await enter('Suspend-ClusterNode NODE2; (Get-Cluster).SameSubnetThreshold = 100');
+  await button(page, 'Save as lab').click();
+  await page.getByRole('dialog').getByText('NODE2 was paused').waitFor();
+  expect(await findScreenProblems(page, 'save as lab')).toEqual([]);
+  await button(page, 'Create lab').click();
+
+  expect(await page.getByRole('textbox', { name: 'Ticket (English)' }).inputValue()).toMatch(/^No users/);
+  const repair = 'Resume-ClusterNode NODE2; (Get-Cluster).SameSubnetThreshold = 20';
+  await button(page, 'Record repair').click();
+  await enter(repair);
+  await button(page, 'Close incident…').waitFor();
+  await page.getByRole('link', { name: 'Back to editor' }).click();
+  await button(page, 'Save repair').click();
+  await button(page, 'Validate').and(page.locator(':not([aria-disabled])')).click();
+  await page.locator('.own-verdict[data-proved=true]').waitFor();
+
+  await button(page, 'Preview').click();
+  await button(page, 'Enter the rack room').click();
+  await enter(repair);
+  await button(page, 'Close incident…').click();
+  await page.getByLabel('Faulty component').selectOption('NODE2');
+  await page.getByLabel('Root cause').selectOption('nodePaused');
+  await button(page, 'Submit report').click();
+  await page.getByRole('link', { name: 'View debrief' }).first().click();
+  await expandDebrief(page);
+  await page.getByText(/^Windows PowerShell: The heartbeat threshold/).waitFor();
+  expect(await page.locator('main').innerText()).not.toMatch(/Exchange|mailbox/);
 });
