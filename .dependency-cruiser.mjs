@@ -57,6 +57,7 @@ export const FOLDERS = {
   },
   released: { imports: ['session', 'domain', 'kernel'], types: ['levels', 'exam'], npm: [] },
   content: { imports: [], types: ['domain', 'domain/selectors', 'session', 'i18n'], npm: [] },
+  report: { imports: ['content', 'session', 'domain/selectors', 'i18n/duration'], types: ['domain', 'i18n'], npm: [] },
   i18n: { imports: ['kernel/time'], types: [], npm: ['i18next'] },
   ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components', 'dequal'] },
   consoles: {
@@ -86,6 +87,7 @@ export const FOLDERS = {
       'exam',
       'lms',
       'content',
+      'report',
       'i18n',
       'ui',
       'consoles',
@@ -161,6 +163,7 @@ export const FOLDERS = {
       'domain/selectors',
       'kernel',
       'content',
+      'report',
       'i18n/languages',
     ],
     types: [],
@@ -171,7 +174,7 @@ export const FOLDERS = {
 
 /**
  * Entry points other than `index.ts`: time units and engine selectors for views, error formatting and
- * translation without the engine, the list of languages without their messages, message types for the prompt,
+ * translation without the engine, durations and the list of languages without their messages, message types for the prompt,
  * the table of activities without the engine, and the verifier process.
  */
 const EXTRA_ENTRY_POINTS = {
@@ -179,6 +182,7 @@ const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
   'courseware/errors': 'src/courseware/errors.ts',
   'courseware/translate': 'src/courseware/translate.ts',
+  'i18n/duration': 'src/i18n/duration.ts',
   'i18n/languages': 'src/i18n/languages.ts',
   'i18n/resources': 'src/i18n/resources.ts',
   'session/activities': 'src/session/activities.ts',

@@ -68,6 +68,9 @@ const TemplateListScreen = lazyWithTexts(
   async () => (await import('./sandbox/template-list-screen.tsx')).TemplateListScreen,
 );
 const SandboxScreen = lazyWithTexts(async () => (await import('./sandbox/sandbox-screen.tsx')).SandboxScreen);
+const DescribeScreen = lazyWithTexts(
+  async () => (await import('./sandbox/describe/describe-screen.tsx')).DescribeScreen,
+);
 const ThenAndNowScreen = lazyWithTexts(
   async () => (await import('./sandbox/then-and-now/then-and-now-screen.tsx')).ThenAndNowScreen,
 );
@@ -186,6 +189,8 @@ function Screen({ route }: { readonly route: Route }) {
       ) : (
         <SandboxScreen key={route.sandboxId} sandboxId={route.sandboxId} />
       );
+    case 'describe-cluster':
+      return <DescribeScreen key={route.source} source={route.source} />;
     case 'then-and-now':
       return <ThenAndNowScreen experiment={route.experiment} />;
     case 'try':

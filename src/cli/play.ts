@@ -17,6 +17,7 @@ import {
   type Session,
 } from '#session';
 import { withProductVersion } from '#version';
+import { writeReport } from './cluster-file.ts';
 import { readCommandFile } from './command-file.ts';
 import { formatFindingLines, reportFindings } from './finding-report.ts';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
@@ -35,6 +36,8 @@ export interface PlayOptions extends JsonOption {
   readonly solution?: boolean;
   readonly commands?: string;
   readonly from?: string;
+  readonly cluster?: string;
+  readonly report?: string;
   readonly save?: string;
   readonly seed: number;
   /** Simulated time in milliseconds. */
@@ -60,10 +63,10 @@ export async function runPlayCommand(
     const template = session.level.drawn === undefined ? null : findBuiltInLevel(session.level.id);
     return playSession(session, template, options, output);
   }
-  if (name === undefined || from !== undefined)
+  if (name === undefined || from !== undefined || options.cluster !== undefined)
     return reportUsageError(output, {
-      message: 'Specify either a level or a save file.',
-      remedy: 'Run "play LEVEL" or "play --from SAVE".',
+      message: 'Specify one level, save file or cluster description.',
+      remedy: 'Run "play LEVEL", "play --from SAVE" or "play --cluster FILE".',
     });
   const level = loadLevel(name, seed);
   if (!level.ok) return reportLoadError(output, level.error);
@@ -103,6 +106,8 @@ function playSession(
   }
   const { session, refused, help } = played;
   if (!writeSave(session)) return exitCodes.badInput;
+  if (options.report !== undefined && !writeReport(options.report, session, output))
+    return exitCodes.badInput;
   const report = session.report();
   if (json) output.line(JSON.stringify(toJson(played, exhaust(analyzeRunStepwise(session)))));
   else {

@@ -11,6 +11,7 @@ import type { LevelsOptions } from './validate-levels.ts';
 import type { YearOptions } from './year.ts';
 
 const json = () => new Option('--json', 'print the result as JSON');
+const cluster = () => new Option('--cluster <file>', 'build the cluster that a YAML file describes');
 const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
 
 /** Defines the `sim` command. Each action imports its code lazily, so that help does not load the engine. */
@@ -30,22 +31,35 @@ export function createSimCliCommand(invocation: CliInvocation): Command {
 function addRunCommands(sim: Command, invocation: CliInvocation): void {
   sim
     .command('play')
-    .description('Play a level or resume a saved run, and then print the results.')
-    .argument('[level]', 'level ID or folder; required unless you use --from')
+    .description(
+      'Play a level, resume a saved run or rehearse on a described cluster, and then print the results.',
+    )
+    .argument('[level]', 'level ID or folder; required unless you use --from or --cluster')
     .addOption(new Option('--solution', "play the level's reference solution").conflicts('commands'))
     .option('--commands <file>', 'run the commands from a YAML file')
     .addOption(
       new Option('--from <save>', 'resume a run saved by any release').conflicts(['seed', 'solution']),
+    )
+    .addOption(cluster().conflicts(['from', 'seed', 'solution', 'helpFrom']))
+    .option(
+      '--report <file>',
+      'write the runbook as HTML, for a described cluster with its diagram and failure test',
     )
     .option('--seed <number>', 'random seed', createIntegerParser(0, 0xffffffff), 1)
     .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
     .option('--help-from <duration>', 'from this simulated time on, do only what Help says', parseDurationMs)
     .option('--save <file>', 'write the run to a save file for the game, replay, stress or --from')
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 = level completed, 1 = level not completed, 2 = invalid input.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 = level completed, 1 = level not completed, 2 = invalid input.\nWith --cluster, 1 means that a step was rejected.',
+    )
     .action(async (level: string | undefined, options: PlayOptions) => {
-      const { runPlayCommand: play } = await import('./play.ts');
-      invocation.exitCode = await play(level, options, invocation.output);
+      const { cluster: file } = options;
+      invocation.exitCode =
+        level === undefined && file !== undefined
+          ? (await import('./rehearse.ts')).runRehearsal(file, options, invocation.output)
+          : await (await import('./play.ts')).runPlayCommand(level, options, invocation.output);
     });
   sim
     .command('replay')
@@ -80,8 +94,11 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
 function addStressCommand(sim: Command, invocation: CliInvocation): void {
   sim
     .command('stress')
-    .description('Fail each part of a saved run in turn, and print the downtime that each failure causes.')
-    .requiredOption('--from <save>', 'save file from any release; the run can be finished')
+    .description(
+      'Fail each part of a saved run or a described cluster in turn, and print the downtime that each failure causes.',
+    )
+    .option('--from <save>', 'save file from any release; the run can be finished')
+    .addOption(cluster().conflicts('from'))
     .option(
       '--limit <duration>',
       'length of each trial, such as 4h (default: 1h, or the repair time in a design challenge)',

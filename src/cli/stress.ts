@@ -18,22 +18,30 @@ import {
   TRIAL_LIMIT_MS,
   type Trial,
 } from '#session';
+import { openClusterOrReport } from './cluster-file.ts';
 import { exitCodes, type JsonOption, type Output, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
 import { formatElapsedTime } from './report-text.ts';
 
 export interface StressOptions extends JsonOption {
-  readonly from: string;
+  readonly from?: string;
+  readonly cluster?: string;
   /** The length of each trial in milliseconds. In a challenge, it defaults to the part's repair time. */
   readonly limit?: number;
 }
 
-/** Runs `sim stress`, which runs the failure test on the state in a save. */
+/** Runs `sim stress`, which runs the failure test on the state in a save or on a described cluster. */
 export async function runStressCommand(options: StressOptions, output: Output): Promise<number> {
-  const { from, json, limit } = options;
+  const { from, cluster = '', json, limit } = options;
   if (limit === 0)
     return reportUsageError(output, { message: 'The limit is zero.', remedy: 'Use a duration such as 1h.' });
-  const session = await openSaveOrReport(from, output);
+  if (from === undefined && cluster === '')
+    return reportUsageError(output, {
+      message: 'Specify a save file or a cluster description.',
+      remedy: 'Run "stress --from SAVE" or "stress --cluster FILE".',
+    });
+  const session =
+    from === undefined ? openClusterOrReport(cluster, output) : await openSaveOrReport(from, output);
   if (session === null) return exitCodes.badInput;
   const { level } = session;
   const { world } = session.frame();

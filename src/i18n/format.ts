@@ -1,5 +1,7 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#kernel/time';
-import { currentLanguage, t } from './instance.ts';
+import { describeDuration } from './duration.ts';
+import { currentLanguage } from './instance.ts';
+import { translate } from './translate.ts';
 
 /** Formats milliseconds since midnight as a time of day, such as `09:42:17`. Wraps every 24 hours. */
 export function formatClock(sinceMidnightMs: number): string {
@@ -11,11 +13,7 @@ export function formatClock(sinceMidnightMs: number): string {
 }
 
 /** Formats a duration using its two most significant units, such as `3 min 20 s`. */
-export function formatDuration(durationMs: number): string {
-  const span = Math.abs(Math.round(durationMs));
-  const sign = durationMs < 0 ? '−' : '';
-  return sign + unsignedDuration(span);
-}
+export const formatDuration = (durationMs: number): string => describeDuration(durationMs, translate);
 
 /** Formats a number in the current language, with a fixed number of decimal places. */
 export function formatNumber(value: number, fractionDigits = 0): string {
@@ -46,19 +44,6 @@ function getNumberFormat(style: 'decimal' | 'percent', digits: number): Intl.Num
     });
   numberFormats.set(key, format);
   return format;
-}
-
-function unsignedDuration(spanMs: number): string {
-  if (spanMs > 0 && spanMs < SECOND_MS) return t('common:duration.milliseconds', { milliseconds: spanMs });
-  const totalSeconds = Math.round(spanMs / SECOND_MS);
-  const seconds = totalSeconds % 60;
-  const minutes = Math.floor(totalSeconds / 60) % 60;
-  const hours = Math.floor(totalSeconds / 3600);
-  if (hours >= 24) return t('common:duration.days', { days: Math.floor(hours / 24), hours: hours % 24 });
-  if (hours > 0) return t('common:duration.hours', { hours, minutes: String(minutes).padStart(2, '0') });
-  if (minutes > 0)
-    return t('common:duration.minutes', { minutes, seconds: String(seconds).padStart(2, '0') });
-  return t('common:duration.seconds', { seconds });
 }
 
 /** Formats the selected fields of a date in UTC, so the result does not depend on the time zone. */

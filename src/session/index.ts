@@ -90,6 +90,7 @@ export { isRepairCall, listOwnActions } from './counterfactual/suspect-actions.t
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export { EngineError } from './engine-error.ts';
 export { type ExplainedRisk, explainRisks, followsFromDownNode } from './explain-risks.ts';
+export { findRemedy } from './failure-test/find-remedy.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
 export {
   type FailedPart,
@@ -201,6 +202,14 @@ export { findFirstOccurrence, listOppositeEvents } from './repeated-events.ts';
 export { hasRepeatedIncident } from './repeated-incidents.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
+export {
+  createRunbook,
+  finishWork,
+  type Interruption,
+  type Runbook,
+  type RunbookEntry,
+  type RunbookStep,
+} from './runbook.ts';
 export { type RunSnapshot, toSaveFile, upgradeVersion1Save } from './save-file.ts';
 export { replayHistory } from './saved-history.ts';
 export { sumLoss } from './scoring/allowances.ts';
@@ -211,6 +220,7 @@ export { getOutcome, getParSoFar } from './scoring/score-run.ts';
 export { getTimedResult, type TimedResult } from './scoring/timed-result.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 export {
+  giveSteps,
   runScriptOnTarget,
   runStepwise,
   type ScriptResult,

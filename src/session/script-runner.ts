@@ -55,16 +55,25 @@ export function* runStepwise(
   untilMs: number,
   cutoffMs = Infinity,
 ): Generator<void, ScriptResult> {
+  const { isCutOff, ...result } = yield* giveSteps(target, script, untilMs, cutoffMs);
+  const wait = createWait(target, untilMs, cutoffMs);
+  if (!isCutOff && (yield* wait(() => isWrappingUp(target.world()) && isRepaired(target.world()))))
+    yield* close(target, cutoffMs);
+  return result;
+}
+
+/** Submits a script's steps, and stops after the last one. */
+export function* giveSteps(
+  target: ScriptTarget,
+  script: readonly CompiledScriptStep[],
+  untilMs: number,
+  cutoffMs = Infinity,
+): Generator<void, ScriptResult & { readonly isCutOff: boolean }> {
   const refused: RejectedStep[] = [];
   let given = 0;
-  const wait: Wait = function* (done, endMs = Infinity) {
-    const limitMs = Math.min(endMs, untilMs);
-    const isDone = yield* advanceUntil(target, Math.min(limitMs, cutoffMs), done);
-    const { now } = target.world();
-    return now < cutoffMs || (now === cutoffMs && (isDone || now >= limitMs));
-  };
+  const wait = createWait(target, untilMs, cutoffMs);
   for (const [index, step] of script.entries()) {
-    if (!(yield* waitForStep(target, step, wait))) return { refused, given };
+    if (!(yield* waitForStep(target, step, wait))) return { refused, given, isCutOff: true };
     const { now, goal } = target.world();
     if (goal.outcome !== 'running' || (now >= untilMs && !isAllowed(target, step.command))) break;
     const command = resolvePlaceholders(target.world(), step.command);
@@ -72,12 +81,19 @@ export function* runStepwise(
     given = index + 1;
     if (!result.ok) refused.push({ step: index + 1, command, verdict: result });
     // As at the command prompt, the next step waits for a copy.
-    if (!(yield* wait(() => listRunningCopies(target.world()).length === 0))) return { refused, given };
+    if (!(yield* wait(() => listRunningCopies(target.world()).length === 0)))
+      return { refused, given, isCutOff: true };
   }
-  if (yield* wait(() => isWrappingUp(target.world()) && isRepaired(target.world())))
-    yield* close(target, cutoffMs);
-  return { refused, given };
+  return { refused, given, isCutOff: false };
 }
+
+const createWait = (target: ScriptTarget, untilMs: number, cutoffMs: number): Wait =>
+  function* (done, endMs = Infinity) {
+    const limitMs = Math.min(endMs, untilMs);
+    const isDone = yield* advanceUntil(target, Math.min(limitMs, cutoffMs), done);
+    const { now } = target.world();
+    return now < cutoffMs || (now === cutoffMs && (isDone || now >= limitMs));
+  };
 
 /** Advances until `done` is true or `endMs` is reached. Returns false if the cutoff comes first. */
 type Wait = (done: () => boolean, endMs?: number) => Generator<void, boolean>;

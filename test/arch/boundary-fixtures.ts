@@ -15,6 +15,7 @@ const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: stri
   files: { folder: '#levels', package: 'yaml' },
   levels: { folder: '#session', package: 'yaml' },
   session: { folder: '#content', package: 'idb' },
+  report: { folder: '#levels', package: 'react' },
   scenarios: { folder: '#content', package: 'yaml' },
   prompt: { folder: '#session', package: 'zod' },
   exam: { folder: '#content', package: 'yaml' },

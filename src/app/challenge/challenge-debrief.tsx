@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Design, type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
+import { countTrials } from '#report';
 import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
 import { findGradedDesign } from '../game/design-scores/design-tests.ts';
 import { useResumeRoute } from '../game/level-runs.ts';
@@ -14,7 +15,6 @@ import { ExportRunButton } from '../play/debrief/export-run-button.tsx';
 import { TextListCard } from '../play/debrief/run-review.tsx';
 import { ShareResultCard } from '../play/debrief/share-result.tsx';
 import { FailureWatch } from '../play/failure-test/failure-watch.tsx';
-import { countTrials } from '../play/failure-test/trial-text.ts';
 import { ContinueLink } from '../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { Card } from '../shell/controls/card.tsx';

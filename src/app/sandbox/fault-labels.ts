@@ -1,7 +1,7 @@
 import { faultTargetName } from '#content';
 import type { FaultOnTarget, PortId, World } from '#domain';
 import { t } from '#i18n';
-import { formatPortName } from '../play/rack-room/port-text.ts';
+import { formatPortName } from '#report';
 import { formatPartTitle } from '../shell/part-title.ts';
 import type { FaultOffer } from './faults/fault-offers.ts';
 

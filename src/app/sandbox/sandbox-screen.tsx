@@ -2,31 +2,52 @@ import type { TFunction } from 'i18next';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { err, ok } from '#kernel';
-import { createSession, DESIGN_SEED, SANDBOX_SEED } from '#session';
+import type { CompiledLevel } from '#levels';
+import { createClusterLevel, createSession, getInitialWorld, SANDBOX_SEED } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun, replaceLevelRun } from '../game/level-runs.ts';
 import type { RunRequest } from '../game/run-request.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import {
   CHALLENGE_DESIGN,
+  type DescribedId,
+  isOwnClusterId,
   type SandboxId,
-  type SandboxTemplateId,
   toSandboxLevelId,
 } from '../platform/routes/sandbox-ids.ts';
 import { useServices } from '../platform/services.ts';
+import type { KeyValueStore } from '../platform/store/key-value-store.ts';
 import { GameScreen } from '../play/room/game-screen.tsx';
 import { GameLayout } from '../play/room/room-screen.tsx';
 import { LinkButton } from '../shell/controls/button.tsx';
+import { Redirect } from '../shell/redirect.tsx';
 import { ChallengeGoal, NoChallengeDesign } from './challenge-design.tsx';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
 import { SaveAsLabPanel } from './lab/save-as-lab-panel.tsx';
+import { readDescription } from './own-clusters.ts';
+import { ReportButton } from './report-button.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
-import { createTemplateText } from './template-text.ts';
+import { createClusterText, createTemplateText, describeOwnCluster } from './template-text.ts';
 import { createTemplateLevel } from './templates/template-level.ts';
 import './sandbox-panels.css';
 
-/** Resumes a template's run or starts a new one. The design from a challenge exists only as a saved run. */
+/** Returns null for a challenge's design or an imported run, whose level exists only in the saved run. */
+async function createLevel(
+  id: SandboxId,
+  storage: KeyValueStore,
+  t: TFunction<'sandbox'>,
+): Promise<CompiledLevel | null> {
+  if (id === CHALLENGE_DESIGN) return null;
+  // Only the current language is loaded, so store its text under the key that every language falls back to.
+  if (!isOwnClusterId(id)) return createTemplateLevel(id, { en: createTemplateText(id, t) });
+  const description = await readDescription(storage, id);
+  if (description === null) return null;
+  const texts = { en: createClusterText(description, describeOwnCluster(description, t), t) };
+  return { ...createClusterLevel(description, toSandboxLevelId(id)), texts };
+}
+
+/** Resumes a sandbox's run or starts a new one. */
 function createSandboxRequest(
   sandboxId: SandboxId,
   t: TFunction<'sandbox'>,
@@ -34,12 +55,8 @@ function createSandboxRequest(
   return {
     mode: 'sandbox',
     key: toSandboxLevelId(sandboxId),
-    async restore({ stored }) {
-      // Only the current language is loaded, so store its text under the key that every language falls back to.
-      const level =
-        sandboxId === CHALLENGE_DESIGN
-          ? null
-          : createTemplateLevel(sandboxId, { en: createTemplateText(sandboxId, t) });
+    async restore({ stored, services }) {
+      const level = await createLevel(sandboxId, services.storage, t);
       const home = { screen: 'sandbox', sandboxId } as const;
       if (stored === null)
         return level === null
@@ -56,7 +73,16 @@ export function SandboxScreen({ sandboxId }: { readonly sandboxId: SandboxId }) 
   // A change of language must not open the run again.
   const [request] = useState(() => createSandboxRequest(sandboxId, t));
   return (
-    <GameScreen request={request} renderRefusal={() => <NoChallengeDesign />}>
+    <GameScreen
+      request={request}
+      renderRefusal={() =>
+        sandboxId === CHALLENGE_DESIGN ? (
+          <NoChallengeDesign />
+        ) : (
+          <Redirect to={{ screen: 'sandbox', sandboxId: null }} />
+        )
+      }
+    >
       {(game, { restart }) => <SandboxRoom sandboxId={sandboxId} game={game} onRestart={restart} />}
     </GameScreen>
   );
@@ -70,8 +96,10 @@ function SandboxRoom(props: {
   const { sandboxId, game } = props;
   const services = useServices();
   const restart = () => {
-    if (sandboxId !== CHALLENGE_DESIGN) return props.onRestart();
-    void replaceLevelRun(services, createSession({ level: game.session.level, seed: DESIGN_SEED }));
+    const { level, seed } = game.session;
+    if (sandboxId === CHALLENGE_DESIGN || isOwnClusterId(sandboxId))
+      void replaceLevelRun(services, createSession({ level, seed }));
+    else props.onRestart();
   };
   return (
     <GameLayout
@@ -81,13 +109,14 @@ function SandboxRoom(props: {
         sandboxId === CHALLENGE_DESIGN ? (
           <ChallengeGoal level={game.session.level} />
         ) : (
-          <TemplateGoal template={sandboxId} />
+          <SandboxGoal id={sandboxId} level={game.session.level} />
         )
       }
       aside={<FaultPanel game={game} />}
       afterInspector={
         <>
           <FailureTestButton game={game} />
+          <ReportButton game={game} />
           <RewindPanel game={game} />
           <SaveAsLabPanel game={game} />
         </>
@@ -96,15 +125,16 @@ function SandboxRoom(props: {
   );
 }
 
-function TemplateGoal({ template }: { readonly template: SandboxTemplateId }) {
+function SandboxGoal({ id, level }: { readonly id: DescribedId; readonly level: CompiledLevel }) {
   const { t } = useTranslation('sandbox');
+  const name = getInitialWorld(level, SANDBOX_SEED).cluster?.name;
   return (
     <section className="goal sandbox-goal" aria-label={t('title')}>
-      <p className="goal-title">{t(`template.${template}.title`)}</p>
+      <p className="goal-title">{isOwnClusterId(id) ? name : t(`template.${id}.title`)}</p>
       <LinkButton size="small" href={hrefOf({ screen: 'sandbox', sandboxId: null })}>
-        {t('changeTemplate')}
+        {t(isOwnClusterId(id) ? 'own.title' : 'changeTemplate')}
       </LinkButton>
-      <p className="goal-next">{t(`template.${template}.suggestion`)}</p>
+      <p className="goal-next">{t(isOwnClusterId(id) ? 'own.suggestion' : `template.${id}.suggestion`)}</p>
     </section>
   );
 }

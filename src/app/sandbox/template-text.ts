@@ -1,5 +1,5 @@
 import type { TFunction } from 'i18next';
-import type { ClusterDescription, LevelText } from '#levels';
+import { type ClusterDescription, completeDescription, type LevelText } from '#levels';
 import { createClusterLevel } from '#session';
 import { createAddressPlan } from '../game/generated-address-plan.ts';
 import type { SandboxTemplateId } from '../platform/routes/sandbox-ids.ts';
@@ -24,3 +24,10 @@ export const createTemplateText = (id: SandboxTemplateId, t: TFunction<'sandbox'
     { title: t(`template.${id}.title`), summary: t(`template.${id}.summary`) },
     t,
   );
+
+/** Returns the title and the summary of one of the user's clusters. */
+export function describeOwnCluster(description: ClusterDescription, t: TFunction<'sandbox'>) {
+  const { cluster, generation, domain, nodes } = completeDescription(description);
+  const names = nodes.map(({ name }) => name).join(', ');
+  return { title: cluster.name, summary: t(`own.summary.${generation}`, { domain, names }) };
+}

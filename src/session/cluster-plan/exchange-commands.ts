@@ -117,7 +117,8 @@ function installServicePack(plan: ClusterPlan, nodes: readonly string[]): readon
         failback: { kind: 'immediate' },
       }),
     ),
-    ...nodes.map((node): Command => ({ type: 'installExchangeServicePack', node, pack })),
+    // If the restarts cost the quorum, the node that restarts last forms the cluster again.
+    ...nodes.toReversed().map((node): Command => ({ type: 'installExchangeServicePack', node, pack })),
     { type, group: 'Cluster Group', preferredOwners: [], failback: { kind: 'prevent' } },
   ];
 }
@@ -132,8 +133,10 @@ function createEvs(plan: ClusterPlan, server: PlannedService, index: number): re
   const disks = [letter, ...(plan.logDriveMb === null ? [] : [logDriveLetter(index)])].map(
     (one) => `Disk ${one}:`,
   );
+  // A new group otherwise goes to the node that has been up longest.
+  const afterRestarts = plan.servicePack > 0 && { owner: plan.nodes[0]?.name ?? owner };
   return [
-    { type: 'createGroup', group, description: '', preferredOwners: [] },
+    { type: 'createGroup', group, description: '', preferredOwners: [], ...afterRestarts },
     ...disks.flatMap((resource, isLog): readonly Command[] => [
       { type: 'changeResourceGroup', resource, group },
       { type: 'deleteGroup', group: getDiskGroup(plan, index + isLog * plan.services.length) },

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Design, type DesignSheet, getChallengeState, readDesign } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
+import { readAddressPlan } from '#report';
 import {
   buildDesign,
   evaluateDesign,
@@ -11,7 +12,6 @@ import {
   TRIAL_LIMIT_MS,
 } from '#session';
 import { continueChallenge } from '../../../src/app/challenge/results/continue-challenge.ts';
-import { readAddressPlan } from '../../../src/app/challenge/results/describe-built-design.ts';
 import { describeCountedDesign, explainMedal } from '../../../src/app/challenge/results/design-verdict.ts';
 import {
   explainRisk,

@@ -22,9 +22,9 @@ import { isTroubleshootingLab } from '../../../src/app/classroom/instructor/hand
 import { LabSheet } from '../../../src/app/classroom/instructor/handout/lab-sheet.tsx';
 import { listDiscussionQuestions } from '../../../src/app/classroom/instructor/handout/teaching-notes.ts';
 import { findWrittenNotes } from '../../../src/app/classroom/instructor/handout/written-notes.ts';
-import { layOutDiagram, SOCKET } from '../../../src/app/play/print/diagram-layout.ts';
 import { CodeText } from '../../../src/app/shell/code-text.tsx';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
+import { layOutDiagram, SOCKET } from '../../../src/report/diagram-layout.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { currentLabIds, findForeignTerms } from '../../support/current-labs.ts';
 import { readLocaleFile } from '../../support/locale-files.ts';

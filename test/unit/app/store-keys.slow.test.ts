@@ -79,6 +79,7 @@ const samples: Record<ExportedName, Sample> = {
     older: { files: [], drafts: [] },
     newer: { files: [], drafts: [{ node: 'NODE1', path: 'C:\\a.ps1', text: 'exit' }] },
   },
+  'cluster:': { suffix: 'own-1', older: { nodes: [{ name: 'A' }] }, newer: { nodes: [{ name: 'B' }] } },
   'sandbox-origin': { older: '#/a', newer: '#/b' },
   practice: { older: card, newer: recordReview(card, 'q', true, new Date(9000)) },
   'study:history': { older: answers(1), newer: answers(1, 2) },

@@ -3,6 +3,7 @@ import type { Design, DesignScores, World } from '#domain';
 import { formatDuration, formatNumber } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { getDefaultServiceName } from '#levels';
+import { countTrials, readAddressPlan } from '#report';
 import {
   awardDesignMedal,
   estimateRecovery,
@@ -13,7 +14,7 @@ import {
 } from '#session';
 import type { DesignTest } from '../../game/design-scores/design-tests.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
-import { countTrials, describePart, describeResult, formatPart } from '../../play/failure-test/trial-text.ts';
+import { describePart, describeResult, formatPart } from '../../play/failure-test/trial-text.ts';
 import { AddressPlan } from '../../play/print/address-plan.tsx';
 import { CablingDiagram } from '../../play/print/cabling-diagram.tsx';
 import { SheetSection, StepList } from '../../play/print/sheet-section.tsx';
@@ -23,7 +24,7 @@ import {
   formatDowntime,
   formatMinutes,
 } from '../../shell/design-scores-text.ts';
-import { describeBillLine, getDesignCabling, readAddressPlan } from './describe-built-design.ts';
+import { describeBillLine, getDesignCabling } from './describe-built-design.ts';
 import { explainMedal } from './design-verdict.ts';
 import { explainRisk, formatFailureRate, listHarmfulTrials, listRisks } from './largest-risk.ts';
 import { LargestRiskNote } from './largest-risk-note.tsx';

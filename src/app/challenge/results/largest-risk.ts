@@ -1,9 +1,9 @@
 import type { World } from '#domain';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
+import { formatPortName } from '#report';
 import type { RatedTrial } from '#session';
 import type { DesignTest } from '../../game/design-scores/design-tests.ts';
 import { getFailureKey } from '../../play/failure-test/trial-text.ts';
-import { formatPortName } from '../../play/rack-room/port-text.ts';
 import { formatDowntime } from '../../shell/design-scores-text.ts';
 import { describeOutageCause } from './outage-cause.ts';
 

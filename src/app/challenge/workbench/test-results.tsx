@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
+import { countTrials } from '#report';
 import type { RatedTrial } from '#session';
-import { countTrials } from '../../play/failure-test/trial-text.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { LargestRiskNote } from '../results/largest-risk-note.tsx';

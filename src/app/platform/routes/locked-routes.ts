@@ -14,6 +14,7 @@ const revealsAnswers = {
   debrief: true,
   editor: true,
   sandbox: true,
+  'describe-cluster': true,
   'then-and-now': true,
   year: true,
   try: true,

@@ -35,6 +35,7 @@ const sectionByScreen = {
   editor: 'course',
   year: 'course',
   sandbox: 'sandbox',
+  'describe-cluster': 'sandbox',
   'then-and-now': 'sandbox',
   try: null,
   practice: 'practice',

@@ -1,5 +1,5 @@
 import { type ModuleRoute, moduleHref, parseModuleRoute } from './module-route.ts';
-import { type SandboxId, sandboxIds } from './sandbox-ids.ts';
+import { CHALLENGE_DESIGN, type DescribedId, parseSandboxId, type SandboxId } from './sandbox-ids.ts';
 
 /** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
@@ -35,6 +35,8 @@ export type Route =
   | { readonly screen: 'handbook'; readonly page: string | null }
   /** Free play in the sandbox, or the list of templates if `sandboxId` is null. */
   | { readonly screen: 'sandbox'; readonly sandboxId: SandboxId | null }
+  /** The form that describes a cluster. It edits one of the user's clusters, or begins with a template. */
+  | { readonly screen: 'describe-cluster'; readonly source: DescribedId | null }
   /** The sandbox's comparison of a 2003 cluster with a current one. `experiment` is the rest of the path. */
   | { readonly screen: 'then-and-now'; readonly experiment: string }
   /** An exercise for a handbook page or exam question. `back` is the URL to return to. */
@@ -130,6 +132,8 @@ export function hrefOf(route: Route): string {
       return `#/handbook${route.page === null ? '' : `/${route.page}`}`;
     case 'sandbox':
       return `#/sandbox${route.sandboxId === null ? '' : `/${route.sandboxId}`}`;
+    case 'describe-cluster':
+      return `#/sandbox/describe${route.source === null ? '' : `/${route.source}`}`;
     case 'then-and-now':
       return `#/sandbox/then-and-now${route.experiment === '' ? '' : `/${route.experiment}`}`;
     case 'try':
@@ -156,8 +160,11 @@ const ID = /^[\w-]+$/;
 
 function parseSandboxRoute([name, ...rest]: readonly string[]): Route | null {
   if (name === 'then-and-now') return { screen: name, experiment: rest.join('/') };
-  const sandboxId = name === undefined ? null : sandboxIds.find((id) => id === name);
-  return sandboxId === undefined || rest.length > 0 ? null : { screen: 'sandbox', sandboxId };
+  const [id, ...extra] = name === 'describe' ? rest : [name, ...rest];
+  const sandboxId = id === undefined ? null : parseSandboxId(id);
+  if (extra.length > 0 || (id !== undefined && sandboxId === null)) return null;
+  if (name !== 'describe') return { screen: 'sandbox', sandboxId };
+  return sandboxId === CHALLENGE_DESIGN ? null : { screen: 'describe-cluster', source: sandboxId };
 }
 
 function parseTryRoute([room = '', ...rest]: readonly string[], query: string): Route | null {

@@ -18,10 +18,20 @@ export type SandboxTemplateId = (typeof sandboxTemplateIds)[number];
 /** The design that was last opened from a design challenge. Its level exists only in its saved run. */
 export const CHALLENGE_DESIGN = 'challenge';
 
-/** What the sandbox starts with: a template, or the design from a challenge. */
-export type SandboxId = SandboxTemplateId | typeof CHALLENGE_DESIGN;
+/** A cluster that the user has described. */
+export type OwnClusterId = `own-${string}`;
 
-export const sandboxIds: readonly SandboxId[] = [...sandboxTemplateIds, CHALLENGE_DESIGN];
+export const isOwnClusterId = (id: string): id is OwnClusterId => /^own-[a-z0-9-]{1,20}$/.test(id);
+
+export type DescribedId = SandboxTemplateId | OwnClusterId;
+
+/** What the sandbox starts with: a template, one of the user's clusters, or the design from a challenge. */
+export type SandboxId = DescribedId | typeof CHALLENGE_DESIGN;
+
+export function parseSandboxId(name: string): SandboxId | null {
+  if (name === CHALLENGE_DESIGN || isOwnClusterId(name)) return name;
+  return sandboxTemplateIds.find((id) => id === name) ?? null;
+}
 
 const LEVEL_ID_PREFIX = 'sandbox.';
 
@@ -33,5 +43,5 @@ export const isSandboxLevelId = (levelId: string): boolean => levelId.startsWith
 
 /** Returns the sandbox that a level ID refers to, or null for any other level. */
 export function findSandboxId(levelId: string): SandboxId | null {
-  return sandboxIds.find((id) => toSandboxLevelId(id) === levelId) ?? null;
+  return isSandboxLevelId(levelId) ? parseSandboxId(levelId.slice(LEVEL_ID_PREFIX.length)) : null;
 }

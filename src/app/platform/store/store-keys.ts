@@ -36,6 +36,7 @@ export const storeKeys = {
   'set-aside:': { field: 'archivedRuns', merge: 'addToArchive' },
   'submitted-design:': { field: 'study', merge: 'keepOwn' },
   'seat-files:': { field: 'study', merge: 'keepOwn' },
+  'cluster:': { field: 'study', merge: 'keepOwn' },
   'sandbox-origin': { field: 'study', merge: 'keepOwn' },
   practice: { field: 'study', merge: 'newerCard' },
   'study:history': { field: 'study', merge: 'allAnswers' },

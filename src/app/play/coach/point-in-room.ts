@@ -1,6 +1,7 @@
 import type { CommandOf, PortId } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
+import { formatPortName } from '#report';
 import type { Session } from '#session';
 import type { PageRect } from '../messages/page-geometry.ts';
 import {
@@ -10,7 +11,6 @@ import {
   unplugCable,
 } from '../rack-room/hardware-commands.ts';
 import type { PortOrPowerButton } from '../rack-room/port-or-power-button.ts';
-import { formatPortName } from '../rack-room/port-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import {
   findElementByName,

@@ -1,9 +1,9 @@
 import type { Command, CommandOf, CommandType, World } from '#domain';
 import { findPart, getBayOfPart, getSparesCart } from '#domain/selectors';
 import { t } from '#i18n';
+import { formatPortName } from '#report';
 import { findCommandDevice } from '#session';
 import { formatPartName, formatRemovedPart, formatSpare } from '../rack-room/part-text.ts';
-import { formatPortName } from '../rack-room/port-text.ts';
 import type { Guidance } from './guidance.ts';
 import { pointAtCall } from './point-at-call.ts';
 import {

@@ -2,7 +2,7 @@ import { faultTargetName } from '#content';
 import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
 import { findTechnicianCallOption } from '#domain/selectors';
 import { t, translate } from '#i18n';
-import { formatPortName } from '../rack-room/port-text.ts';
+import { formatPortName } from '#report';
 import { withoutColon } from './console-summary.ts';
 
 /** A control's label, and the value to give it. */

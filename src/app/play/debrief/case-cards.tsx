@@ -22,11 +22,11 @@ import {
   listFixWeaknesses,
 } from '#domain/selectors';
 import { translate } from '#i18n';
+import { formatPortName } from '#report';
 import type { Session } from '#session';
 import { CodeText } from '../../shell/code-text.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatPartName } from '../rack-room/part-text.ts';
-import { formatPortName } from '../rack-room/port-text.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { formatEntryTime } from '../room/incident/entry-time.ts';
 import { EvidenceList } from '../room/incident/evidence-list.tsx';

@@ -32,6 +32,7 @@ import { RecoveryMetricsCard } from './recovery-metrics-card.tsx';
 import { ReplayCards } from './replay-cards.tsx';
 import { ObjectivesCard, RunFigures } from './run-figures.tsx';
 import { ActionCards, LessonCards } from './run-review.tsx';
+import { RunbookCard } from './runbook-card.tsx';
 import { ShareResultCard } from './share-result.tsx';
 import { DebriefTimeline } from './timeline.tsx';
 import { listInterruptions, listTimelineNotes } from './timeline-notes.ts';
@@ -207,6 +208,7 @@ function LabDebrief(props: DebriefViewProps) {
               </Card>
               <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />
             </div>
+            {isOver && <RunbookCard session={session} />}
             {isOver && back === undefined && <ShareResultCard session={session} mode={mode} />}
           </DebriefSection>
         </div>

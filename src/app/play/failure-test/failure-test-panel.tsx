@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
 import { minutes } from '#kernel';
+import { countTrials } from '#report';
 import { forkForFailureTest, type Session, sortTrials, TRIAL_LIMIT_MS, type Trial } from '#session';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { FailureTable } from './failure-table.tsx';
 import { FailureWatch } from './failure-watch.tsx';
 import { type FailureTestProgress, startFailureTest } from './start-failure-test.ts';
-import { countTrials } from './trial-text.ts';
 
 /** Tests a world, lists the results as they arrive, and plays the selected one. */
 export function FailureTestPanel({ session, world }: { readonly session: Session; readonly world: World }) {

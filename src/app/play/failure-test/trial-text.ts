@@ -1,45 +1,21 @@
 import { formatPortLabel } from '#content';
 import type { World } from '#domain';
-import { findServiceByName } from '#domain/selectors';
-import { formatDuration, formatNumber, t, translate } from '#i18n';
+import { t, translate } from '#i18n';
+import * as report from '#report';
 import type { FailedPart, Failure, Trial } from '#session';
-import { formatPartTitle } from '../../shell/part-title.ts';
-import type { StatusTone } from '../../shell/tone.tsx';
-import { formatPortName } from '../rack-room/port-text.ts';
-
-/** A line of text, and a second line that elaborates on it. */
-interface Description {
-  readonly text: string;
-  readonly detail: string | null;
-}
-
-/** An outage that starts later than this is reported as a delayed effect, such as an empty UPS battery. */
-const DELAYED_AFTER_MS = 120_000;
+import { getWording } from '../print/wording.ts';
 
 /** Identifies a failure among those of one world. */
 export const getFailureKey = ({ fault, target }: Failure): string => `${fault} ${JSON.stringify(target)}`;
 
-/** Returns the values for a progress or summary message. `total` includes the trials that have yet to run. */
-export const countTrials = (trials: readonly Trial[], total = trials.length) => ({
-  done: trials.length,
-  total,
-  recovered: trials.filter(({ recovered }) => recovered).length,
-});
+export const describePart = (world: World, part: FailedPart) =>
+  report.describePart(world, part, getWording());
 
-export function describePart(world: World, part: FailedPart): Description {
-  if (part.kind === 'cable') {
-    const ends = { from: formatPortName(world, part.from), to: formatPortName(world, part.to) };
-    return {
-      text: t(`failure-test:part.cable.${part.cableKind}`),
-      detail: t('failure-test:part.ends', ends),
-    };
-  }
-  if (part.kind === 'site') return { text: t('failure-test:part.site', part), detail: null };
-  if (part.kind === 'part') return { text: formatPartTitle(part.name), detail: null };
-  if (part.kind !== 'disk') return { text: part.name, detail: null };
-  const name = part.letter.length === 1 ? `${part.letter}:` : part.letter;
-  return { text: t('failure-test:part.disk', { name }), detail: null };
-}
+export const formatPart = (world: World, part: FailedPart): string =>
+  report.formatPart(world, part, getWording());
+
+export const describeResult = (world: World, trial: Trial) =>
+  report.describeResult(world, trial, getWording());
 
 /** Names the replaceable parts that a trial also stands for. */
 export const describeCovered = ({ covers }: Failure): string | null =>
@@ -48,55 +24,3 @@ export const describeCovered = ({ covers }: Failure): string | null =>
     : t('failure-test:part.covers', {
         parts: covers.map((name) => formatPortLabel(name, translate)).join(', '),
       });
-
-/** Names a part in one line. */
-export function formatPart(world: World, part: FailedPart): string {
-  const { text, detail } = describePart(world, part);
-  return detail === null ? text : `${text} ${detail}`;
-}
-
-function formatLastingOutage(world: World, { outages }: Trial): string {
-  const total = outages.filter(
-    ({ evs, users, recovered }) => !recovered && users === findServiceByName(world, evs)?.users,
-  );
-  if (total.length === 0) return t('failure-test:result.degraded');
-  const startsAfterMs = Math.min(...total.map((outage) => outage.startsAfterMs));
-  return startsAfterMs > DELAYED_AFTER_MS
-    ? t('failure-test:result.downLater', { duration: formatDuration(startsAfterMs) })
-    : t('failure-test:result.down');
-}
-
-function summarizeOutages(outages: Trial['outages']) {
-  const servers = outages.map(({ evs }) => evs).join(', ');
-  const count = outages.reduce((sum, { users }) => sum + users, 0);
-  const who =
-    count === 0
-      ? t('failure-test:result.mailDelayed', { servers })
-      : t('failure-test:result.users', { servers, count, users: formatNumber(count) });
-  const duration = formatDuration(Math.max(...outages.map(({ durationMs }) => durationMs)));
-  const lostUserMs = outages.reduce((sum, outage) => sum + outage.lostUserMs, 0);
-  return { who, duration, loss: formatNumber(Math.round(lostUserMs / 60_000)) };
-}
-
-/** States whether service returned, and who lost it for how long. */
-export function describeResult(world: World, trial: Trial): Description & { readonly tone: StatusTone } {
-  const { outages, recovered } = trial;
-  if (outages.length === 0) return { tone: 'good', text: t('failure-test:result.unaffected'), detail: null };
-  if (recovered) {
-    const values = summarizeOutages(outages);
-    const detail = t('failure-test:result.loss', values);
-    return { tone: 'warning', text: t('failure-test:result.recovers', values), detail };
-  }
-  const ended = outages.filter((outage) => outage.recovered);
-  const ongoing = outages.filter((outage) => !outage.recovered);
-  const includesDelay = ongoing.some(({ users, weightedUsers }) => users > 0 && weightedUsers > users);
-  const lasting = t(
-    `failure-test:result.${includesDelay ? 'lossWithDelay' : 'lossWithin'}`,
-    summarizeOutages(ongoing),
-  );
-  const detail =
-    ended.length === 0
-      ? lasting
-      : t('failure-test:result.othersRecover', { lasting, ...summarizeOutages(ended) });
-  return { tone: 'alarm', text: formatLastingOutage(world, trial), detail };
-}

@@ -12,13 +12,13 @@ import type {
 import { findPart, getPartState, getSparesCart, isPowerSource, listParts, rows } from '#domain/selectors';
 import { formatDuration, t, translate } from '#i18n';
 import type { CartItem, CartView, Movable, Place, PlaceResult } from '#rack/model';
+import { formatPortName } from '#report';
 import { getChallengeRules, getLevelActivity, type Session } from '#session';
 import { formatDollars } from '../../shell/design-scores-text.ts';
 import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { submitWithFeedback } from './hardware-commands.ts';
 import { installPart, removePart, replaceCable } from './part-commands.ts';
 import { formatOrigin } from './part-text.ts';
-import { formatPortName } from './port-text.ts';
 import type { SpareChoice } from './spare-choices.ts';
 
 /** One way to move something in the rack. The engine's verdict on `command` decides whether it is valid. */

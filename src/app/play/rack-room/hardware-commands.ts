@@ -9,10 +9,10 @@ import {
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
+import { formatPortName } from '#report';
 import { getLevelActivity, type Session, type SubmitResult } from '#session';
 import { whenApplied } from '../../game/when-applied.ts';
 import { showNotice } from '../messages/notices.ts';
-import { formatPortName } from './port-text.ts';
 
 /** Shows a rejection or warning. */
 function showReason(kind: 'refused' | 'warning', reason: Reason): void {

@@ -1,13 +1,6 @@
 import type { PortId, World } from '#domain';
 import { rows } from '#domain/selectors';
 
-/** Returns a port's display name, such as `NODE1 · NIC1`. */
-export function formatPortName(world: World, id: PortId): string {
-  const port = world.entities.port[id];
-  const device = port === undefined ? undefined : world.entities.device[port.device];
-  return port === undefined || device === undefined ? id : `${device.name} · ${port.label}`;
-}
-
 /** Returns a LAN port's Windows connection name, such as `Public`, or null for other ports. */
 export function getWindowsConnectionName(world: World, id: PortId): string | null {
   return rows(world, 'nic').find(({ port }) => port === id)?.name ?? null;

@@ -4,6 +4,7 @@ import { faultTargetName } from '#content';
 import { type FaultKind, type PortId, serviceFees, type World } from '#domain';
 import { getVisitMs, listTechnicianCallOptions } from '#domain/selectors';
 import type { Resources } from '#i18n';
+import { formatPortName } from '#report';
 import { getLevelActivity, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
@@ -13,7 +14,6 @@ import { PagePortal } from '../../shell/controls/page-portal.tsx';
 import type { ExtraCall } from '../challenge-views.ts';
 import { openOrderDialog } from '../rack-room/cart-store.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
-import { formatPortName } from '../rack-room/port-text.ts';
 
 /** Offers the people who can take over work: the technician, who also delivers parts, and a colleague. */
 export function CallMenu(props: {

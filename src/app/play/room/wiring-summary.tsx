@@ -1,8 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { cableStatusAtPort, rows } from '#domain/selectors';
+import { formatPortName } from '#report';
 import { Card } from '../../shell/controls/card.tsx';
-import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
+import { getLinkStateTextKeys } from '../rack-room/port-text.ts';
 
 /** The summary lists at most this many cables without a link. The wiring list shows them all. */
 const MAX_LISTED = 6;

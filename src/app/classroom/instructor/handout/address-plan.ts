@@ -1,6 +1,6 @@
 import type { HandoutLevel } from '#api';
 import type { Command, CommandOf } from '#domain';
-import { type AddressRow, completeAddressPlan, EMPTY_ROW } from '../../../play/print/address-rows.ts';
+import { type AddressRow, completeAddressPlan, EMPTY_ROW } from '#report';
 import { isTroubleshootingLab, listFixedCommands, listSetupSteps, listTargetSteps } from './lab-scripts.ts';
 
 /** Collects the names and addresses that a sequence of commands assigns. */

@@ -1,7 +1,7 @@
 import type { HandoutLevel } from '#api';
 import type { CompiledScriptStep } from '#levels';
+import { type Cabling, type Link, toEnd } from '#report';
 import { getSetupWithSolutionHardware } from '../../../play/briefing/target-setup.ts';
-import { type Cabling, type Link, toEnd } from '../../../play/print/cabling.ts';
 import { isTroubleshootingLab, listFixedCommands, listSetupSteps, listTargetSteps } from './lab-scripts.ts';
 
 /** Returns the cables that are connected after the steps have run. */

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type IscsiPortal, listStorageArrayPortals } from '#domain/selectors';
+import { formatPortName } from '#report';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { InputField } from '../../../shell/controls/field.tsx';
-import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
 /** Edits the addresses of an array's iSCSI ports, to which initiators connect (T-18). */

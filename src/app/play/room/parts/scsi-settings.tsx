@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { getScsiPortStatus, type ScsiPortStatus } from '#domain/selectors';
+import { formatPortName } from '#report';
 import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
-import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
 const ids = Array.from({ length: 16 }, (_, id) => id);

@@ -2,11 +2,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
 import { listDevicePorts, listUnzonedAdapters } from '#domain/selectors';
+import { formatPortName } from '#report';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { CheckboxField } from '../../../shell/controls/choice.tsx';
 import { TextInput } from '../../../shell/controls/input.tsx';
 import { findConnectedPort } from '../../rack-room/hardware-commands.ts';
-import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
 const localPortName = (port: PortId): string => port.slice(port.indexOf('/') + 1);

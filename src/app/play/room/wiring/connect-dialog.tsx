@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
 import { compatibleCableKinds, evaluatePlugCandidates } from '#domain/selectors';
 import type { SelectedCableKind } from '#rack/model';
+import { formatPortName } from '#report';
 import type { Session } from '#session';
 import { ModalForm } from '../../../shell/controls/dialog.tsx';
 import { SelectField } from '../../../shell/controls/field.tsx';
 import { plugInCable } from '../../rack-room/hardware-commands.ts';
-import { formatPortName } from '../../rack-room/port-text.ts';
 
 /** Lets the user connect a cable from `port` to one of the compatible ports. */
 export function ConnectCableDialog(props: {

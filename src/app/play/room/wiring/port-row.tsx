@@ -1,10 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import type { Port, PortId, World } from '#domain';
 import { cableStatusAtPort, findPart, getPartLed, type Part } from '#domain/selectors';
+import { formatPortName } from '#report';
 import type { Session } from '#session';
 import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
 import { getPartAction } from '../../rack-room/part-action.ts';
-import { formatPortName, getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
+import { getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
 import { LedText } from '../repair/led-text.tsx';
 import { CellButton } from './cell-button.tsx';
 import { PartTag } from './part-row.tsx';

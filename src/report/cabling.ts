@@ -1,4 +1,4 @@
-import type { CableKind, DeviceSetup } from '#domain';
+import type { CableKind, DeviceSetup, WorldSetup } from '#domain';
 import { isPowerSource } from '#domain/selectors';
 
 export interface CableEnd {
@@ -14,11 +14,13 @@ export interface Link {
   readonly isPlanned: boolean;
 }
 
+type DrawnDevice = Pick<DeviceSetup, 'name' | 'model' | 'deviceKind' | 'rack'>;
+
 /** The hardware and cabling that a handout shows. */
 export interface Cabling {
   /** `start` and `solved` show individual cables. `design` shows only which devices are connected. */
   readonly view: 'start' | 'solved' | 'design';
-  readonly devices: readonly (DeviceSetup & { readonly isPlanned: boolean })[];
+  readonly devices: readonly (DrawnDevice & { readonly isPlanned: boolean })[];
   readonly links: readonly Link[];
 }
 
@@ -26,6 +28,20 @@ export function toEnd(id: string): CableEnd {
   const [device = '', port = ''] = id.toUpperCase().split('/');
   return { device, port };
 }
+
+/** Returns the cabling of hardware that is completely installed. */
+export const toCabling = ({
+  devices,
+  cables,
+}: Pick<WorldSetup, 'cables'> & { readonly devices: readonly DrawnDevice[] }): Cabling => ({
+  view: 'solved',
+  devices: devices.map((device) => ({ ...device, name: device.name.toUpperCase(), isPlanned: false })),
+  links: cables.map(({ cableKind: kind, from, to }) => ({
+    kind,
+    ends: [toEnd(from), toEnd(to)],
+    isPlanned: false,
+  })),
+});
 
 /** Lists each power source with the power supplies that it feeds, by outlet. */
 export function listPowerFeeds({ devices, links }: Cabling) {

@@ -1,0 +1,75 @@
+import {
+  describeCommand,
+  describeCommandPlace,
+  describeDomainEvent,
+  describeWeakness,
+  describeWeaknessFix,
+  getFaultEndMessageParams,
+} from '#content';
+import type { DomainEvent } from '#domain';
+import type { Interruption, Runbook, RunbookEntry, RunbookStep } from '#session';
+import { type Html, html } from './html.ts';
+import type { Wording } from './wording.ts';
+
+const USER_MINUTE = 60_000;
+
+function describeInterruption(
+  one: Interruption,
+  { translate, formatDuration, formatNumber }: Wording,
+): string {
+  const { service: servers, users: count, durationMs, isOngoing } = one;
+  const who = translate(`failure-test:result.${count === 0 ? 'mailDelayed' : 'users'}`, {
+    servers,
+    count,
+    users: formatNumber(count),
+  });
+  return translate(`report:runbook.${isOngoing ? 'ongoing' : 'interruption'}`, {
+    who,
+    duration: formatDuration(durationMs),
+  });
+}
+
+function renderDirections({ command, lines, place, server }: RunbookStep, { translate }: Wording): Html {
+  const say = (key: string, values = {}) => translate(`report:runbook.${key}`, values);
+  if (lines !== null)
+    return html`<p>${say(lines.shell, { node: lines.node })}</p><pre>${lines.lines.map((line) => html`<code>${line}</code>\n`)}</pre>`;
+  const path = describeCommandPlace(command, translate);
+  return html`<p>${say(`place.${place === 'console' && server === '' ? 'anyServer' : place}`, { path, server })}</p>`;
+}
+
+function renderEntry(entry: RunbookEntry, { events, startsAt }: Runbook, wording: Wording): Html {
+  const { translate, formatDuration } = wording;
+  const say = (key: string, values = {}) => translate(`report:runbook.${key}`, values);
+  const describe = (event: DomainEvent) =>
+    describeDomainEvent(event, translate, getFaultEndMessageParams(event, events, translate));
+  const fact = (key: string, values: readonly string[]) =>
+    values.length > 0 &&
+    html`<dt>${say(key)}</dt><dd>${values.map((value) => html`<div>${value}</div>`)}</dd>`;
+  const interruptions = entry.interruptions.map((one) => describeInterruption(one, wording));
+  const results = entry.results.map(describe);
+  const time = html`<small>${say('time', { time: formatDuration(entry.at - startsAt) })}</small>`;
+  const affected = fact('interrupted', interruptions.length > 0 ? interruptions : [say('nobody')]);
+  if (entry.kind === 'event')
+    return html`<li class="event"><h3>${say('event', { event: describe(entry.event) })}</h3>${time}<dl>${fact('outcome', results)}${affected}</dl></li>`;
+  return html`<li><h3>${say('step', { number: entry.number, step: describeCommand(entry.command, translate) })}</h3>${time}${renderDirections(entry, wording)}
+<dl>${fact('check', results.length > 0 ? results : [say('noError')])}${affected}</dl></li>`;
+}
+
+export function renderRunbook(runbook: Runbook, wording: Wording): Html {
+  const { translate, formatNumber } = wording;
+  const say = (key: string, values = {}) => translate(`report:runbook.${key}`, values);
+  const { entries, lostUserMs, weaknesses, placeholders } = runbook;
+  const notes = [
+    say('lead'),
+    placeholders.length > 0 && say('placeholders', { names: placeholders.join(', ') }),
+    runbook.isPartial && say('partial'),
+    runbook.wasInProgress && say('inProgress'),
+  ];
+  const left = weaknesses.map(
+    (one) => html`<li>${describeWeakness(one, translate)}. ${describeWeaknessFix(one, translate)}</li>`,
+  );
+  return html`<p>${notes.filter(Boolean).join(' ')}</p>
+<p><strong>${say('total', { minutes: formatNumber(lostUserMs / USER_MINUTE) })}</strong></p>
+<ol class="runbook">${entries.map((entry) => renderEntry(entry, runbook, wording))}</ol>
+${left.length > 0 && html`<h3>${say('left')}</h3><ul>${left}</ul>`}`;
+}

@@ -1,0 +1,216 @@
+// Turns a run into steps that someone can repeat on a real cluster.
+import {
+  type Cause,
+  type Command,
+  type DomainEvent,
+  listAddedWeaknesses,
+  type Weakness,
+  type World,
+} from '#domain';
+import {
+  faultIdStartedBy,
+  getLossWeightedUserCount,
+  isIncidentCommand,
+  listServices,
+  lostUserMs,
+} from '#domain/selectors';
+import { hours } from '#kernel';
+import { listAcceptedEntries } from './counterfactual/replay-without.ts';
+import type { CommandPlace } from './guides/guide.ts';
+import { getUsualPlace } from './guides/guides.ts';
+import { type CommandLines, findCommandLines } from './guides/lines/command-lines.ts';
+import { findCommandDevice } from './guides/targets.ts';
+import { isAtRest } from './help/rest.ts';
+import { getWorldAtLogStart } from './initial-world.ts';
+import { worldToScriptTarget } from './play-script.ts';
+import { type ScriptTarget, simulateUntil } from './script-runner.ts';
+import type { Session } from './session-types.ts';
+import { replayFromCheckpoint } from './timeline.ts';
+
+/** The downtime of one service that a step or an event caused. `users` is the peak. */
+export interface Interruption {
+  readonly service: string;
+  readonly users: number;
+  readonly durationMs: number;
+  readonly userMs: number;
+  readonly isOngoing: boolean;
+}
+
+interface Effects {
+  readonly at: number;
+  /** The last thing that happened to each object because of it. */
+  readonly results: readonly DomainEvent[];
+  readonly interruptions: readonly Interruption[];
+}
+
+export interface RunbookStep extends Effects {
+  readonly kind: 'step';
+  readonly number: number;
+  /** Its passwords and keys are replaced with placeholders. */
+  readonly command: Command;
+  readonly lines: CommandLines | null;
+  /** Where it is done if it has no lines, and on which server or device, if that matters. */
+  readonly place: 'console' | 'rack' | 'device' | 'request';
+  readonly server: string;
+}
+
+export type RunbookEntry = RunbookStep | (Effects & { readonly kind: 'event'; readonly event: DomainEvent });
+
+export interface Runbook {
+  readonly entries: readonly RunbookEntry[];
+  readonly startsAt: number;
+  readonly events: readonly DomainEvent[];
+  /** The sum of the entries' interruptions. */
+  readonly lostUserMs: number;
+  /** What the steps have left weaker than it was. */
+  readonly weaknesses: readonly Weakness[];
+  readonly placeholders: readonly string[];
+  /** Whether the run began before an upgrade of the rules, so that its earlier steps cannot be replayed. */
+  readonly isPartial: boolean;
+  /** Whether the last step had not finished, and was simulated to its end. */
+  readonly wasInProgress: boolean;
+}
+
+const secrets: Readonly<Record<string, string>> = {
+  password: 'PASSWORD',
+  oldPassword: 'OLD-PASSWORD',
+  newPassword: 'NEW-PASSWORD',
+  accessKey: 'ACCESS-KEY',
+};
+
+/** The places that are no console. Null means that its commands belong to the game. */
+const places: { readonly [Place in CommandPlace]?: RunbookStep['place'] | null } = {
+  rack: 'rack',
+  sparesCart: 'rack',
+  partsShelf: 'rack',
+  deviceSettings: 'device',
+  callMenu: 'request',
+  faultList: null,
+  objectiveBar: null,
+  pager: null,
+  workbench: null,
+  yearPlan: null,
+};
+
+const MAX_RESULTS = 5;
+/** The events that report a transition, the game's bookkeeping, or what the interruptions already say. */
+const NO_RESULT = /^(objective|level|incident|risk|outage|mail|command|fault)\.|\.(started|pending)$/i;
+/** The longest that a step in progress is followed. */
+const MAX_FINISH_MS = hours(12);
+
+const withPlaceholders = (command: Command): Command =>
+  JSON.parse(JSON.stringify(command, (key, value) => (Object.hasOwn(secrets, key) ? secrets[key] : value)));
+
+function getPlace(command: Command): RunbookStep['place'] | null {
+  const place = getUsualPlace(command);
+  if (place === null || isIncidentCommand(command.type)) return null;
+  return place in places ? (places[place] ?? null) : 'console';
+}
+
+const toKey = (cause: Cause): string =>
+  cause.kind === 'command' ? `${cause.seq}` : cause.kind === 'fault' ? cause.fault : '';
+
+/** Lists the accepted steps and the faults in the order in which they happened. `key` identifies each as a cause. */
+function listHappenings(session: Session, events: readonly DomainEvent[]) {
+  const accepted = listAcceptedEntries(session);
+  const log = session.log();
+  let checkpoint = { world: getWorldAtLogStart(session), logLength: 0 };
+  let number = 0;
+  return events.flatMap((event): readonly { key: string; entry: RunbookEntry }[] => {
+    const effects = { at: event.at, results: [], interruptions: [] };
+    const fault = faultIdStartedBy(event);
+    const isRepair =
+      event.type === 'fault.healed' &&
+      accepted.some(({ seq, command }) => command.type === 'healFault' && toKey(event.cause) === `${seq}`);
+    if (fault !== null || isRepair)
+      return [{ key: fault ?? toKey(event.cause), entry: { kind: 'event', event, ...effects } }];
+    const own =
+      event.type === 'command.accepted' ? accepted.find(({ seq }) => seq === event.data.seq) : undefined;
+    const place = own && getPlace(own.command);
+    if (!own || !place) return [];
+    const logLength = log.indexOf(own);
+    checkpoint = { world: replayFromCheckpoint(checkpoint, log.slice(0, logLength), own.at), logLength };
+    const command = withPlaceholders(own.command);
+    const lines = findCommandLines(checkpoint.world, command);
+    const server = findCommandDevice(checkpoint.world, command)?.name ?? '';
+    return [
+      {
+        key: `${own.seq}`,
+        entry: { kind: 'step', number: ++number, command, lines, place, server, ...effects },
+      },
+    ];
+  });
+}
+
+function sumInterruptions(
+  world: World,
+  isOwn: (cause: Cause, at: number) => boolean,
+): readonly Interruption[] {
+  const open = Object.entries(world.ledger.open).map(([evs, outage]) => ({
+    ...outage,
+    evs,
+    to: world.now,
+    isOpen: true,
+  }));
+  const own = [...world.ledger.entries, ...open].filter(
+    (one) => getLossWeightedUserCount(one) > 0 && isOwn(one.cause, one.from),
+  );
+  return [...new Set(own.map(({ evs }) => evs))].map((id) => {
+    const intervals = own.filter(({ evs }) => evs === id);
+    return {
+      service: listServices(world).find((service) => service.id === id)?.name ?? id.replace(/^\w+:/, ''),
+      users: Math.max(...intervals.map(({ users }) => users)),
+      durationMs: intervals.reduce((sum, { from, to }) => sum + to - from, 0),
+      userMs: intervals.reduce((sum, one) => sum + getLossWeightedUserCount(one) * (one.to - one.from), 0),
+      isOngoing: intervals.some((one) => 'isOpen' in one),
+    };
+  });
+}
+
+/** Advances until the last step has finished. */
+export function finishWork(target: ScriptTarget): World {
+  simulateUntil(target, target.world().now + MAX_FINISH_MS, () => isAtRest(target.world(), 'work'));
+  return target.world();
+}
+
+/** Lists a run's accepted steps and its faults, each with its result and its share of the downtime. */
+export function createRunbook(session: Session): Runbook {
+  const start = getWorldAtLogStart(session);
+  const present = session.frame().world;
+  const world = finishWork(worldToScriptTarget(present));
+  const events = world.events.slice(start.events.length);
+  const happenings = listHappenings(session, events);
+  // What has no listed cause belongs to the latest entry before it.
+  const findOwner = (cause: Cause, at: number) =>
+    happenings.findLast(({ key, entry }) => key === toKey(cause) && entry.at <= at) ??
+    happenings.findLast(({ entry }) => entry.at <= at) ??
+    happenings[0];
+  const entries = happenings.map((happening): RunbookEntry => {
+    const caused = events.filter(
+      (event) =>
+        toKey(event.cause) === happening.key &&
+        event.severity !== 'debug' &&
+        !NO_RESULT.test(event.type) &&
+        findOwner(event.cause, event.at) === happening,
+    );
+    const results = caused.filter(
+      (event) => event === caused.findLast(({ subject }) => subject === event.subject),
+    );
+    const interruptions = sumInterruptions(
+      world,
+      (cause, at) => at >= start.now && findOwner(cause, at) === happening,
+    );
+    return { ...happening.entry, results: results.slice(-MAX_RESULTS), interruptions };
+  });
+  const typed = entries.flatMap((entry) => (entry.kind === 'step' && entry.lines?.lines) || []).join('\n');
+  return {
+    entries,
+    startsAt: start.now,
+    events: world.events,
+    lostUserMs: lostUserMs(world) - lostUserMs(start),
+    weaknesses: listAddedWeaknesses(start, world),
+    placeholders: Object.values(secrets).filter((name) => new RegExp(`(?<!-)${name}`).test(typed)),
+    isPartial: session.base !== null,
+    wasInProgress: world.now > present.now,
+  };
+}
