@@ -1,3 +1,4 @@
+import { planHelp } from '../../src/session/help/plan-help.ts';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeDomainEvent, formatWindowsEventMessage } from '#content';
 import { createTranslator } from '#courseware/translate';
@@ -13,7 +14,6 @@ import {
   createSession,
   forkForFailureTest,
   listFailures,
-  planHelp,
   runTrial,
   TRIAL_LIMIT_MS,
 } from '#session';
