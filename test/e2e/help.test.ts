@@ -47,6 +47,18 @@ it('keeps the hints on the objective that was asked about, and says what comes f
   expect(await findScreenProblems(page, 'hints for one objective')).toEqual([]);
 });
 
+it('offers no hint in a run that has ended', async () => {
+  const session = start('06-somebody-elses-cluster');
+  wait(session, session.level.setup.deadlineMs - minutes(1));
+  const page = await open(session);
+  const ask = page.getByRole('button', { name: /^Why is this not done/ });
+  await ask.waitFor();
+  await skipAhead(page);
+  await page.getByRole('link', { name: 'View debrief' }).waitFor();
+  await ask.waitFor({ state: 'hidden' });
+  expect(await page.locator('.objectives').isVisible()).toBe(true);
+});
+
 it('explains a test that came too early, and leads through the repair to the end', async () => {
   const session = start('02-two-of-everything');
   const steps = session.level.reference

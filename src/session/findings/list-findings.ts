@@ -180,6 +180,7 @@ function toFinding(run: RunHistory, group: readonly Proven[]): Finding {
   const status = isMistake ? 'mistake' : run.hasBegunObjective ? 'unfinished' : 'notBegun';
   const seen = fact ? listClaims([lead], 'holds')[0]?.moment : action && run.momentAfter(action);
   const moment = seen ?? run.momentAt(at ?? run.end.at);
+  const retryFrom = findRetryMoment(run, group, action);
   const finding: Finding = {
     ...lead.subject,
     id: `${isMistake ? '' : `${status}.`}${getFindingId(lead.subject, action?.command)}`,
@@ -206,7 +207,8 @@ function toFinding(run: RunHistory, group: readonly Proven[]): Finding {
           },
     advice: listAdvice(group),
     restoresService: listClaims(group, 'fixes').some((claim) => claim.fact.kind === 'usersDown'),
-    retryFrom: findRetryMoment(run, group, action),
+    // A run cannot return to a time before its upgrade, by which it may have ended.
+    ...(run.start.goal.outcome === 'running' && { retryFrom }),
   };
   return { ...finding, scene: { moment, place: locateFinding(run.worldAt(moment), finding) } };
 }

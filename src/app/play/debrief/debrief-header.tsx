@@ -82,14 +82,19 @@ export function DebriefHeading(props: {
   );
 }
 
-function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
-  const { t } = useTranslation('debrief');
+/** Returns a function that starts the run's level again in solo mode. */
+export function usePlayAgain({ session, report }: Pick<Props, 'session' | 'report'>) {
   const services = useServices();
   const levelId = session.level.id;
-  const retry = async (seed: number) => {
+  return async (seed: number) => {
     await archiveLevelRun(services, levelId);
     navigate({ screen: 'play', levelId, seed, realTime: report.realTime === true });
   };
+}
+
+function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
+  const { t } = useTranslation('debrief');
+  const retry = usePlayAgain({ session, report });
   return (
     <>
       <ActionButton onPress={() => void retry(session.seed)}>{t('actions.sameSeed')}</ActionButton>
@@ -97,7 +102,7 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
         {t('actions.newSeed')}
       </ActionButton>
       {report.outcome !== 'running' && (
-        <ContinueLink afterId={levelId} kind={report.outcome === 'won' ? 'primary' : undefined} />
+        <ContinueLink afterId={session.level.id} kind={report.outcome === 'won' ? 'primary' : undefined} />
       )}
     </>
   );

@@ -9,6 +9,7 @@ import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { usePlayAgain } from './debrief-header.tsx';
 import { PlaceFigure } from './place-figure.tsx';
 import { type CounterfactualSearchState, getAnalysis } from './use-replays.ts';
 import { formatFinding, getFindingContext, type JudgedRun } from './verdict-text.ts';
@@ -44,6 +45,7 @@ export function FirstFindingCard(props: {
   const { t } = useTranslation('debrief');
   const { run, search, onShow, onRetry } = props;
   const { session, report } = run;
+  const playAgain = usePlayAgain(run);
   const finding = getAnalysis(search).findings?.find(({ rank }) => rank !== 'note');
   const title = t(report.outcome === 'won' ? 'lead.forGold' : 'lead.toComplete');
   const fallback = report.outcome === 'running' ? 'lead.unfinished' : 'lead.compare';
@@ -64,6 +66,11 @@ export function FirstFindingCard(props: {
         {onRetry !== null && retryFrom && (
           <ActionButton size="small" onPress={() => void onRetry(retryFrom)}>
             {t(props.isGraded ? 'lead.retryUngraded' : 'lead.retry')}
+          </ActionButton>
+        )}
+        {onRetry !== null && !retryFrom && !props.isGraded && (
+          <ActionButton size="small" onPress={() => void playAgain(session.seed)}>
+            {t('lead.playAgain')}
           </ActionButton>
         )}
         {at !== null && (

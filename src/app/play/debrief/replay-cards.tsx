@@ -29,6 +29,7 @@ export function ReplayCards({ session, world, formatEvent, at, onSeek, onResume,
   // A run that was migrated to newer rules can be inspected only from that point.
   const { base } = session;
   const canInspect = at >= (base?.world.now ?? 0);
+  const canResume = canInspect && (base === null || base.world.goal.outcome === 'running');
   return (
     <>
       {base !== null && (
@@ -37,7 +38,7 @@ export function ReplayCards({ session, world, formatEvent, at, onSeek, onResume,
         </p>
       )}
       <div className="app-row">
-        {canInspect && onResume !== null && (
+        {canResume && onResume !== null && (
           <ActionButton onPress={() => void onResume(at)}>
             {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
           </ActionButton>

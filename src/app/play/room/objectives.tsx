@@ -25,6 +25,7 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
   const { director, session } = game;
   const world = useThrottledWorld(session);
   useHints(game);
+  const isRunning = world.goal.outcome === 'running';
   const views = director.objectives();
   const store = getHintRequests(game).focus;
   const [asked, focus] = [useStore(store), findFocus(game)];
@@ -67,7 +68,7 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
                   count={view.id === focus ? view.hintsShown : 0}
                   total={view.hints}
                 />
-                {view.id !== focus && view.hints > 0 && isActionable(game, view) && (
+                {isRunning && view.id !== focus && view.hints > 0 && isActionable(game, view) && (
                   <ActionButton
                     size="small"
                     kind="quiet"
