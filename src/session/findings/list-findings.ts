@@ -2,6 +2,7 @@
 import { serializeCanonical } from '#kernel';
 import type { Mistake } from '../counterfactual/counterfactual-types.ts';
 import type { LogEntry, Moment } from '../counterfactual/replay-without.ts';
+import { isRepairCall } from '../counterfactual/suspect-actions.ts';
 import type { Task } from '../guides/guides.ts';
 import { toWeaknessProblem } from '../repairs/problems.ts';
 import { getFactKey, isTrue } from './facts.ts';
@@ -160,6 +161,8 @@ function toFinding(run: RunHistory, group: readonly Proven[]): Finding {
   const at = action?.at ?? group.find((one) => one.at !== undefined)?.at ?? null;
   const isPast = fact !== undefined && !isTrue(run.end.world, fact);
   const [fixedBy] = listClaims(group, 'fixed').find((claim) => isOwnFact(claim.fact))?.seqs ?? [];
+  const fix = run.findEntry(fixedBy);
+  const isCorrected = isPast && fix !== undefined && !(action && isRepairCall(fix));
   const cost = listClaims(group, 'cost').at(-1);
   const exposure = listClaims(group, 'exposed').find(({ userMs }) => userMs !== undefined);
   const userMs = cost?.userMs ?? exposure?.userMs;
@@ -196,7 +199,7 @@ function toFinding(run: RunHistory, group: readonly Proven[]): Finding {
       (one) => !isOwnFact(one) && isTrue(run.end.world, one),
     ),
     isPast,
-    correctedAt: isPast ? run.findEntry(fixedBy)?.at : undefined,
+    correctedAt: isCorrected ? fix.at : undefined,
     cost:
       userMs === undefined
         ? undefined

@@ -167,13 +167,15 @@ export class RunHistory {
   credit(fact: Fact, since: Moment): readonly Claim[] {
     const later = this.states.filter((one) => one.logLength > since.logLength);
     const index = later.findIndex(({ world }) => !isTrue(world, fact));
-    const suspects = later
-      .slice(0, index + 1)
-      .slice(-MAX_SUSPECTS)
-      .toReversed();
-    return suspects.flatMap(({ action }) =>
-      action ? { kind: 'fixed', fact, moment: toMoment(later[index] as State), seqs: [action.seq] } : [],
-    );
+    const actions = later.slice(0, index + 1).flatMap(({ action }) => action ?? []);
+    // A correction can take effect only with a later repair, such as that of the other power source.
+    const suspects = [
+      ...actions.slice(-MAX_SUSPECTS).filter(isRepairCall),
+      ...actions.filter((one) => !isRepairCall(one)).slice(-MAX_SUSPECTS),
+    ];
+    return suspects
+      .toReversed()
+      .map(({ seq }) => ({ kind: 'fixed', fact, moment: toMoment(later[index] as State), seqs: [seq] }));
   }
 }
 
