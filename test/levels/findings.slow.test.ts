@@ -114,7 +114,7 @@ it('names a step that came only after the next failure, and a retry from there i
   const state = listFaultyRuns('07-three-and-one').find(({ name }) => name === 'leaves-the-node-dead');
   const { session } = followHelp(state?.create() ?? expect.fail());
   const [first = expect.fail()] = analyze(session).findings;
-  expect(write(first)).toMatch(/One step was still open when .*NODE1/);
+  expect(write(first)).toMatch(/A step that would have reduced the downtime was still open when .*NODE1/);
   expect(isBetterOnRetry(session, first)).toBe(true);
 });
 

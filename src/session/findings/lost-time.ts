@@ -118,6 +118,11 @@ function adviseSooner(run: RunHistory, step: RunStep, moment: Moment, toSubject:
       subject: toSubject(way.getTask(index)),
       rank: 'readiness',
       needs: [way.advise(index, fact)],
+      // The finding of the weakness that the step removes has the same remedy.
+      yieldsTo: ({ subject, rank, action }: Candidate) =>
+        subject.kind === 'fact' &&
+        (rank === 'readiness' || action !== undefined) &&
+        way.isEndedBy(index, subject.fact),
     } as const,
   ];
 }
@@ -132,7 +137,7 @@ function detectRepairOrder(run: RunHistory): readonly Candidate[] {
   const found = hadToWait
     ? adviseSooner(run, step, run.momentBefore(action), () => ({ kind: 'repairOrder' }))
     : [];
-  return found.map((one) => ({ ...one, action }));
+  return found.map((one) => ({ ...one, action, yieldsTo: undefined }));
 }
 
 /** Finds the first step that the trainee took only after a failure for which it would have prepared the cluster. */

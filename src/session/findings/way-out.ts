@@ -101,6 +101,13 @@ export class WayOut {
     return [{ kind: 'fixes', fact, moment: this.moment, steps, until: (this.worlds[last] as World).now }];
   }
 
+  /** Whether a fact ends with a step, or with those that belong to it. */
+  isEndedBy(index: number, fact: Fact): boolean {
+    const first = Math.min(...this.listRelated(index));
+    const after = this.worlds.slice(2 * index + 1, 2 * index + 3);
+    return isTrue(this.getWorldBefore(first), fact) && after.some((world) => !isTrue(world, fact));
+  }
+
   /** Returns the index of the last step that Help takes for this very fact, or -1. */
   findOwnStep(fact: Fact): number {
     return this.steps.findLastIndex(({ purpose }) =>
