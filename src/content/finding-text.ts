@@ -123,10 +123,12 @@ function explain(finding: Finding, context: FindingContext): Explanation {
         say('lateRepair', { fault: describeDomainEvent(finding.fault, translate) }),
         say('repairEarly'),
       ];
-    case 'failedTest':
-      return finding.lateObjective === undefined
-        ? [say('failedTest'), say('beReady')]
-        : [say('lateObjective', { name: nameObjective(finding.lateObjective) }), say('prepareFirst')];
+    case 'failedTest': {
+      if (finding.lateObjective === undefined) return [say('failedTest'), say('beReady')];
+      const late = say('lateObjective', { name: nameObjective(finding.lateObjective) });
+      const gaps = finding.gaps?.map((gap) => describeFact(gap, true, context)) ?? [];
+      return [join(late, ...gaps, part && say('statusThen', { part })), say('prepareFirst')];
+    }
     case 'missedDeadline':
       return [say('missedDeadline', { name: nameObjective(finding.due) }), say('keepDeadlines')];
     case 'waiting':

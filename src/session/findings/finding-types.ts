@@ -91,7 +91,12 @@ export type Subject =
   /** `task` is the step that was due instead. */
   | { readonly kind: 'deadEnd' | 'repairOrder'; readonly task?: Task }
   | { readonly kind: 'lateRepair'; readonly fault: DomainEvent }
-  | ({ readonly kind: 'failedTest' } & Omit<FailedTest, 'at'>)
+  /** `gaps`, or else `part`, are what the late objective lacked just before the failure. */
+  | ({
+      readonly kind: 'failedTest';
+      readonly gaps?: readonly Fact[];
+      readonly part?: MissingPart | undefined;
+    } & Omit<FailedTest, 'at'>)
   | { readonly kind: 'missedDeadline'; readonly due: string }
   /** Users waited for the trainee in a `case` or a `lab`, or during one `incident` that exceeded its own par. */
   | { readonly kind: 'waiting'; readonly userMs: number; readonly during: 'case' | 'lab' | 'incident' }

@@ -59,6 +59,7 @@ function getSubject(world: World, finding: Finding): Subject {
   if (finding.kind === 'waiting' || finding.kind === 'wrongDiagnosis')
     return getCauseSubject(world, root?.id);
   if (finding.kind === 'fact' && finding.part === undefined) return getFactSubject(world, finding.fact);
+  if (finding.kind === 'failedTest' && finding.gaps?.[0]) return getFactSubject(world, finding.gaps[0]);
   if (finding.kind === 'failedTest')
     return { names: [world.entities.fault[finding.fault as FaultId]?.hit ?? ''], command: null };
   const named =

@@ -1,13 +1,14 @@
 // Detects what a run's avoidable downtime, failed tests and wrong diagnosis were due to.
 import {
   type DomainEvent,
+  type FailedTest,
   getMedalLimits,
   isWithinMargin,
   medalMargins,
   type ScoreReport,
   type World,
 } from '#domain';
-import { lostUserMs } from '#domain/selectors';
+import { listRedundancyWeaknesses, listVisibleMissingParts, lostUserMs } from '#domain/selectors';
 import {
   type CounterfactualList,
   type Mistake,
@@ -202,6 +203,21 @@ function detectWaiting({ session, end: { world } }: RunHistory, report: ScoreRep
   ];
 }
 
+/** Adds what a late objective lacked when its test began, unless that was before the run's upgrade. */
+function detectFailedTest(run: RunHistory, { at, ...test }: FailedTest): Candidate {
+  const subject = { kind: 'failedTest', ...test } as const;
+  const moment = run.momentAt(at - 1);
+  const world = run.worldAt(moment);
+  const objective = world.goal.objectives.find(({ id }) => id === test.lateObjective);
+  if (objective === undefined || moment.at >= at) return { subject, rank: 'readiness', at };
+  const gaps = (objective.predicate.kind === 'redundancyRestored' ? listRedundancyWeaknesses(world) : []).map(
+    (one) => refineFact(world, toWeaknessProblem(one)),
+  );
+  const part = gaps.length === 0 ? listVisibleMissingParts(world, objective)[0] : undefined;
+  const adds = gaps.map((fact) => holds(fact, moment));
+  return { subject: { ...subject, gaps, part }, rank: 'readiness', at, adds };
+}
+
 export function detectLostTime(
   run: RunHistory,
   mistakes: readonly Mistake[],
@@ -215,9 +231,7 @@ export function detectLostTime(
   const reason = failedTests.length > 0 ? 'readiness' : rank;
   const outages = detectOutages(run, mistakes, reason);
   const exposures = detectExposures(run, spared, reason);
-  const tests = failedTests.map(
-    ({ at, ...test }): Candidate => ({ subject: { kind: 'failedTest', ...test }, rank: 'readiness', at }),
-  );
+  const tests = failedTests.map((test) => detectFailedTest(run, test));
   const deadlines = run.end.world.goal.objectives
     .filter(({ id }) => lateObjectives.includes(id))
     .map(
