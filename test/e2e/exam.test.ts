@@ -106,7 +106,9 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   expect((await saving).suggestedFilename()).toMatch(/-[\d.]+\+[\da-f]{8}\.json$/);
   const text = readFileSync(await (await saving).path(), 'utf8');
   await page.getByRole('link', { name: 'View debrief' }).click();
-  await page.getByRole('heading', { name: 'Run not finished' }).waitFor();
+  await page.getByRole('heading', { name: 'Level not completed' }).waitFor();
+  // The card has its row of buttons only if it shows a finding.
+  await page.locator('.lead-card .app-row').waitFor({ state: 'attached' });
   await page.context().close();
   await checkEvidence(text);
 });

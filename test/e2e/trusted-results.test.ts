@@ -98,7 +98,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await anna.close();
   expect(await findScreenProblems(instructor, 'attempts')).toEqual([]);
   await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');
-  await instructor.getByRole('heading', { name: 'Run not finished' }).waitFor();
+  await instructor.getByRole('heading', { name: 'Level not completed' }).waitFor();
   await instructor.getByText('This debrief is written for the trainee').waitFor();
   // The cause's name and component, not its ID.
   await instructor

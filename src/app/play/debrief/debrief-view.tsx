@@ -101,7 +101,7 @@ function LabDebrief(props: DebriefViewProps) {
   const corrected = all.filter(({ rank }) => rank === 'corrected');
   const hasFinding = isOver
     ? report.medal !== 'gold' && report.assessment !== undefined
-    : mode === 'watch' || classRun?.isReview === true;
+    : mode === 'watch' || mode === 'exam' || classRun?.isReview === true;
   const hasLeadCard = hasFinding || (isOver && fixes.length + corrected.length > 0);
   const scores = isOver && !endedBeforeService(report) && (
     <>
