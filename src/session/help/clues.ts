@@ -34,7 +34,8 @@ import type { Session } from '../session-types.ts';
 import { hidesCauses } from './availability.ts';
 import { findEarlyTest } from './early-test.ts';
 import { type NextStep, serves } from './follow-plan.ts';
-import { matchSteps } from './open-steps.ts';
+import { isStepDone, matchSteps, type RunStep } from './open-steps.ts';
+import { traceSolution } from './solution-trace.ts';
 
 /** Something that is still open, as the trainee can see it. */
 export type Symptom =
@@ -94,6 +95,17 @@ export function listOpenSymptoms(world: World, { missing }: ObjectiveView): read
 const isTest = (session: Session, { id, need }: ObjectiveView): boolean =>
   'fault' in need && !matchSteps(session).some(({ objective }) => objective === id);
 
+/** Whether the trainee has taken a step for an objective. Before an upgrade, only the step's result shows that. */
+function hasBegun(session: Session, id: string): boolean {
+  const { base, level, seed } = session;
+  const steps = matchSteps(session);
+  const wasDone = (step: RunStep) =>
+    base !== null &&
+    isStepDone(base.world, step, steps) &&
+    !isStepDone(traceSolution(level, seed).worlds[0] ?? base.world, step, steps);
+  return steps.some((step) => step.objective === id && (step.given !== undefined || wasDone(step)));
+}
+
 function getLabClues(session: Session, view: ObjectiveView | null, step: NextStep): Clues {
   const { world } = session.frame();
   const purpose = step.kind === 'act' ? step.purpose : step.kind === 'wait' ? step.next : undefined;
@@ -104,7 +116,7 @@ function getLabClues(session: Session, view: ObjectiveView | null, step: NextSte
     !one.isUndone &&
     findEarlyTest(world) === null &&
     (one.progress.isAwaited || !isTest(session, one)) &&
-    !matchSteps(session).some(({ objective, given }) => objective === one.id && given !== undefined);
+    !hasBegun(session, one.id);
   const isAuthoredTrue =
     view !== null &&
     (view.colleague?.state === 'flawed' ? command !== null : isOnCourse && isUntouched(view));
