@@ -67,6 +67,12 @@ export function describeFact(fact: Fact, isPast: boolean, context: FindingContex
   }
 }
 
+/** The action has named the cable by one end, and the fact would name it by the other. */
+const describeEffect = (fact: Fact, { action }: Finding, isPast: boolean, context: FindingContext): string =>
+  !isPast && action?.type === 'disconnectCable' && fact.kind === 'damage' && fact.damage === 'cableUnplugged'
+    ? context.translate('debrief:finding.stillUnplugged', {})
+    : describeFact(fact, isPast, context);
+
 /** Returns the general rule for a fact, for a finding that has no tested steps. */
 function adviseOnFact(finding: FindingOf<'fact'>, translate: Translate): string {
   const { fact, action, isPast, cost, correctedAt } = finding;
@@ -89,7 +95,7 @@ function explain(finding: Finding, context: FindingContext): Explanation {
   switch (finding.kind) {
     case 'fact':
       return [
-        join(describeFact(finding.fact, finding.isPast === true, context), part),
+        join(describeEffect(finding.fact, finding, finding.isPast === true, context), part),
         adviseOnFact(finding, translate),
       ];
     case 'objective':
@@ -180,7 +186,7 @@ export function describeFinding(finding: Finding, context: FindingContext): Find
     fact: join(
       fact,
       correctedAt !== undefined && translate('debrief:finding.corrected', { time: formatTime(correctedAt) }),
-      ...consequences.map((one) => describeFact(one, false, context)),
+      ...consequences.map((one) => describeEffect(one, finding, false, context)),
       describeCost(finding, context),
     ),
     advice: join(

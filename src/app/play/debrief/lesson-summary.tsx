@@ -15,6 +15,10 @@ import { formatUserMinutes } from './verdict-text.ts';
 /** The number of a lab's lessons that the first screen has room for. Below gold, the advice needs room too. */
 const MAX_LESSONS = { gold: 3, other: 2 } as const;
 
+/** The summary of a custom lab's cause can be only the name of its fault. */
+const toSentence = (text: string): string =>
+  /^$|[.!?][”“"')]?$/.test(text.trim()) ? text : `${text.trim()}.`;
+
 interface LessonSummaryProps {
   readonly world: World;
   readonly findings: readonly CauseFinding[] | null;
@@ -55,7 +59,7 @@ export function LessonSummary(props: LessonSummaryProps) {
         <p>
           <strong>{t('verdict.rootCause', { cause: formatCauseName(main.cause) })}</strong>{' '}
           <span lang={main.lang}>
-            <CodeText text={main.summary ?? ''} />
+            <CodeText text={toSentence(main.summary ?? '')} />
           </span>{' '}
           {diagnosis?.incidents === undefined
             ? diagnosis && t(`verdict.diagnosis.${diagnosis.isInjected ? 'injected' : diagnosis.grade}`)
