@@ -1,7 +1,17 @@
 import { expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes } from '#kernel';
-import { createObjectiveTracker, createSession, followHelp, getClues, getNextStep, serves } from '#session';
+import {
+  createObjectiveTracker,
+  createSession,
+  followHelp,
+  getClues,
+  getNextStep,
+  type Session,
+  serves,
+} from '#session';
+import { startDnsLab, wait } from '../support/sandbox-lab.ts';
+import { loadEnglish } from '../unit/inspector/support.ts';
 import { getBuiltInLevel } from './support.ts';
 
 /** Asks about an objective after these commands, and returns the first hint's symptoms and the third hint's step. */
@@ -9,6 +19,10 @@ function ask(id: string, focus: string, commands: readonly Command[], waitMinute
   const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
   for (const command of commands) expect(session.submit(command, 'trainee:1')).toMatchObject({ ok: true });
   session.advanceTo(minutes(waitMinutes));
+  return askAbout(session, focus);
+}
+
+function askAbout(session: Session, focus: string) {
   const view =
     createObjectiveTracker(session)
       .objectives()
@@ -66,4 +80,24 @@ it('names logs that were left with the database, and moves them next', () => {
     2,
   );
   expect([isServed, JSON.stringify(step.command)]).toEqual([true, expect.stringContaining('U:')]);
+});
+
+it("keeps a custom lab's fault apart from a cable that the trainee has unplugged (H7)", async () => {
+  await loadEnglish();
+  const session = startDnsLab();
+  session.submit({ type: 'disconnectCable', port: 'NODE2/hba1' }, 'trainee:1');
+  const repair = askAbout(session, 'repair-1');
+  expect(repair).toMatchObject({
+    isServed: true,
+    step: { command: { fault: 'dnsServer' } },
+    clues: { isAuthoredTrue: true, symptoms: [], command: null },
+  });
+  session.submit(repair.step.command, 'trainee:1');
+  wait(session, minutes(11));
+  const command = { type: 'connectCable', from: 'NODE2/hba1' };
+  expect(askAbout(session, 'redundancy')).toMatchObject({
+    isServed: true,
+    step: { command },
+    clues: { command },
+  });
 });

@@ -22,11 +22,12 @@ import {
   sessionToScriptTarget,
   simulateUntil,
 } from '#session';
-import { submitFaultRepair } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { injectFaults, submitFaultRepair } from '../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../src/app/sandbox/faults/fault-targets.ts';
-import type { RunAnalysis } from '../../src/app/sandbox/lab/analyze-run.ts';
+import { analyzeRun, type RunAnalysis } from '../../src/app/sandbox/lab/analyze-run.ts';
 import { createLabFiles } from '../../src/app/sandbox/lab/lab-files.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -132,6 +133,17 @@ export function finishLab(files: Files, recording: Session): Files {
     ...edit('solution.yaml', 'steps', repair.steps),
     ...edit('text.en.yaml', 'briefing', ['Users cannot open Outlook.']),
   };
+}
+
+/** Saves the active/passive sandbox as a lab in which the DNS server is down, and starts that lab. */
+export function startDnsLab(): Session {
+  const run = createTemplateSession('active-passive');
+  injectFaults(run, [{ fault: 'dnsServer', target: { kind: 'cluster' } }]);
+  const files = createFiles(analyzeRun(run));
+  const recording = openRecording(files);
+  playRepair(recording);
+  const level = unwrap(compileParsedLevel(parseFiles(finishLab(files, recording))));
+  return createSession({ level, seed: 1 });
 }
 
 /** Checks the generated files against the level format, with stand-ins for the ticket and the repair. */

@@ -182,13 +182,16 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
   const { world } = session.frame();
   const outage = findOutage(world);
   const [own] = listOwnProblems(session);
-  if (own !== undefined)
+  // The trainee's own changes are not what keeps the level's fault from being repaired (H7).
+  const isAside = own !== undefined && view?.need.kind === 'initialFaultRepaired' && !view.isUndone;
+  if (own !== undefined && !isAside)
     return {
       isAuthoredTrue: false,
       symptoms: [...outage, toSymptom(own)],
       command: findFirstCommand(session, own),
     };
-  const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...listRiskSymptoms(session, world)];
+  const risks = isAside ? [] : listRiskSymptoms(session, world);
+  const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...risks];
   const isPartlyDone = view?.need.kind === 'redundancyRestored' && view.progress.done > 0 && open.length > 0;
   const isOverdue = view?.progress.isAwaited === true && listNeglectedServices(world).length > 0;
   return {

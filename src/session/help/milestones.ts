@@ -1,8 +1,9 @@
-import type { World } from '#domain';
+import type { Objective, World } from '#domain';
 import {
   eventsSinceRunStart,
   faultIdStartedBy,
   isObjectiveUnlocked,
+  listRedundancyWeaknesses,
   listVisibleMissingParts,
 } from '#domain/selectors';
 import { hasSameValues } from '../guides/guides.ts';
@@ -27,3 +28,15 @@ export const listChangedObjectives = (world: World, later: World): readonly stri
     const before = isObjectiveUnlocked(world, one) ? listVisibleMissingParts(world, one) : [];
     return before.length > 0 && !hasSameValues(before, listVisibleMissingParts(later, one)) ? one.id : [];
   });
+
+/** Lists the open objectives that a repair has brought forward. A case does not show the redundancy that is missing. */
+export function listRepairedObjectives(world: World, later: World): readonly string[] {
+  const changed = listChangedObjectives(world, later);
+  const isSafer = () => listRedundancyWeaknesses(later).length < listRedundancyWeaknesses(world).length;
+  const isRestored = (one: Objective) =>
+    one.predicate.kind === 'redundancyRestored' &&
+    one.metAt === null &&
+    isObjectiveUnlocked(world, one) &&
+    isSafer();
+  return world.goal.objectives.flatMap((one) => (changed.includes(one.id) || isRestored(one) ? one.id : []));
+}

@@ -8,7 +8,7 @@ import { getActor } from '../play-script.ts';
 import type { Procedure } from '../repairs/procedure.ts';
 import type { Session } from '../session-types.ts';
 import { deriveGate } from './gate.ts';
-import { listChangedObjectives } from './milestones.ts';
+import { listRepairedObjectives } from './milestones.ts';
 import type { Obstacle, PlannedStep, Purpose, Rest } from './plan-types.ts';
 import { hasTimedWork, isAtRest } from './rest.ts';
 
@@ -81,7 +81,7 @@ export class Trial {
 
   /** Records which objectives the repairs since an earlier state have affected, or have prepared for. */
   labelRepairs(earlier: Trial, preparedFor?: string): void {
-    const objectives = listChangedObjectives(earlier.world, this.world).concat(preparedFor ?? []);
+    const objectives = listRepairedObjectives(earlier.world, this.world).concat(preparedFor ?? []);
     const steps = this.steps.map((step, index) =>
       index >= earlier.steps.length && step.purpose.kind === 'repair'
         ? { ...step, purpose: { ...step.purpose, objectives } }

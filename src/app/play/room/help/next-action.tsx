@@ -43,13 +43,14 @@ function getSubject({ command, purpose }: ActionStep): string {
 }
 
 /** Lists what the answer hint of a case says about its root causes, including those that need only patience. */
-function listAnswers(world: World, text: LevelText): readonly string[] {
+function listAnswers(world: World, text: LevelText, omitsFixed: boolean): readonly string[] {
   const roots = world.goal.incident?.causes.filter(
     ({ role, occurredAt }) => role === 'root' && occurredAt !== null,
   );
   // Each of several causes is named with the action that fixes it.
   const named = roots?.filter(({ fixed }) => roots.length === 1 || fixed.length === 0) ?? [];
-  return named.flatMap(({ id, fixed }) => {
+  return named.flatMap(({ id, fixed, fixedAt }) => {
+    if (omitsFixed && fixedAt !== null) return [];
     const { summary, fix } = getCauseText(text, id);
     const isRecovering = fixed.length === 0 && countAllAffectedUsers(world) > 0;
     return summary === null ? fix : [summary, ...(isRecovering ? fix : [])];
@@ -62,7 +63,9 @@ export function NextAction(props: NextActionProps) {
   const { game, view, text, step } = props;
   const { session } = game;
   const isAnswer = view !== null && view.id in findAnswerHints(session.level);
-  const answers = text && isAnswer ? listAnswers(session.frame().world, text) : [];
+  // If the first two hints are about the trainee's own change, a cause that is fixed is another subject (H7).
+  const isOwnChange = isAnswer && Boolean(getClues(session, view, step)?.command);
+  const answers = text && isAnswer ? listAnswers(session.frame().world, text, isOwnChange) : [];
   const render = () => {
     if (step === null) return <span className="hint-looking">{t('looking')}</span>;
     if (step.kind === 'act') return <Action {...props} step={step} answers={answers} />;
