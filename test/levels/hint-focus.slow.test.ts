@@ -10,6 +10,7 @@ import {
   type Session,
   serves,
 } from '#session';
+import { nextRules, openSaveOrThrow } from '../released/saved-runs.ts';
 import { startDnsLab, wait } from '../support/sandbox-lab.ts';
 import { loadEnglish } from '../unit/inspector/support.ts';
 import { getBuiltInLevel } from './support.ts';
@@ -100,4 +101,17 @@ it("keeps a custom lab's fault apart from a cable that the trainee has unplugged
     step: { command },
     clues: { command },
   });
+});
+
+it("leaves out a level's own hints for steps that were taken before an upgrade (H5)", async () => {
+  const id = '04-first-virtual-server';
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  const isAuthored = async () => {
+    const upgraded = await openSaveOrThrow(session.save(), nextRules);
+    const view = createObjectiveTracker(upgraded).current();
+    return getClues(upgraded, view, getNextStep(upgraded).step)?.isAuthoredTrue;
+  };
+  expect(await isAuthored()).toBe(true);
+  session.submit(findStep(id, 'createGroup'), 'trainee:1');
+  expect(await isAuthored()).toBe(false);
 });

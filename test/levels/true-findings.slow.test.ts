@@ -7,6 +7,7 @@ import {
   analyzeRunStepwise,
   closeCopy,
   createSession,
+  findEarlyTest,
   followHelp,
   listDirectoryClients,
   needsDirectory,
@@ -14,7 +15,11 @@ import {
   type Session,
 } from '#session';
 import { reportFindings } from '../../src/cli/finding-report.ts';
+import { readJsonFixture } from '../released/fixtures.ts';
+import { nextRules, openSaveOrThrow } from '../released/saved-runs.ts';
 import { checkClaim } from '../support/claim-checker.ts';
+import { startDnsLab, wait, worldOf } from '../support/sandbox-lab.ts';
+import { loadEnglish } from '../unit/inspector/support.ts';
 import { getBuiltInLevel } from './support.ts';
 
 type Step = readonly [atSeconds: number, command: Command];
@@ -261,5 +266,77 @@ describe('advice can be followed (F2)', () => {
     );
     expect(findings.map(({ id }) => id).filter((id) => id.includes('heartbeat'))).toEqual([]);
     expect(findings[0]?.id).toBe('unsafe.powerCut');
+  });
+});
+
+it('does not call an unplugged cable harmless if an objective had to wait for it', async () => {
+  await loadEnglish();
+  const session = startDnsLab();
+  session.submit(unplug('NODE2/hba1'), 'trainee:1');
+  session.submit({ type: 'callTechnician', fault: 'dnsServer', target: { kind: 'cluster' } }, 'trainee:1');
+  wait(session, minutes(10));
+  session.submit(connect('fc', 'NODE2/hba1', 'ARRAY1/a1'), 'trainee:1');
+  session.submit({ type: 'closeIncident' }, 'trainee:1');
+  expect(session.report().outcome).toBe('won');
+  expect(exhaust(analyzeRunStepwise(session)).needlessChanges).toEqual([]);
+});
+
+it('names an unplugged cable by only one of its ends', () => {
+  const [text] = analyze(play('02', 1, [[60, unplug('NODE1/psu1')]])).texts;
+  expect(text).toMatch(
+    /you unplugged the cable at power supply 1 of NODE1\..* That cable is still unplugged/,
+  );
+});
+
+it('offers no retry of a run that had ended before an upgrade', async () => {
+  const session = play('06', 7, []);
+  expect(abandon(session).findings[0]?.retryFrom).toBeDefined();
+  const { findings } = exhaust(analyzeRunStepwise(await openSaveOrThrow(session.save(), nextRules)));
+  expect(new Set(findings.map(({ retryFrom }) => retryFrom))).toEqual(new Set([undefined]));
+});
+
+describe('a power strip that fails before the cabling is finished', () => {
+  const node1 = connect('power', 'NODE1/psu2', 'UPS-A/out3');
+  const array = connect('power', 'ARRAY1/psu2', 'UPS-A/out5');
+  const others = [connect('power', 'NODE2/psu2', 'UPS-A/out4'), connect('fc', 'NODE1/hba2', 'ARRAY1/b0')];
+
+  function playToFailure(commands: readonly Command[]): Session {
+    const session = play(
+      '02',
+      1,
+      commands.map((command) => [0, command]),
+    );
+    while (findEarlyTest(worldOf(session)) === null && worldOf(session).now < minutes(90))
+      wait(session, minutes(1));
+    return session;
+  }
+
+  it("credits the correction to the cord, and not to the technician's repair", async () => {
+    const session = await openSaveOrThrow(readJsonFixture('12/02-two-of-everything.middle.json'));
+    session.submit(unplug('ARRAY1/psu2'), 'trainee:1');
+    session.advanceTo(minutes(77));
+    session.submit(array, 'trainee:1');
+    wait(session, minutes(9));
+    const { findings } = exhaust(analyzeRunStepwise(followHelp(session).session));
+    expect(findings).toMatchObject([
+      { id: 'weakness.singleFeed', correctedAt: minutes(77) },
+      { id: 'failedTest' },
+    ]);
+  });
+
+  it('does not report the correction of a mistake as a late step too', () => {
+    const wrong = [
+      connect('power', 'NODE1/psu2', 'PDU-A/out4'),
+      connect('power', 'ARRAY1/psu2', 'PDU-A/out5'),
+    ];
+    const { findings } = analyze(followHelp(playToFailure([...wrong, ...others])).session);
+    expect(findings.slice(0, 3).map(({ id }) => id)).toEqual(['wiring.power', 'wiring.power', 'failedTest']);
+  });
+
+  it('says what the open objective lacked', () => {
+    const { texts } = analyze(followHelp(playToFailure([node1, array, ...others])).session);
+    expect(texts).toEqual([
+      expect.stringMatching(/still open: .* NODE2 did not have two working storage paths\./),
+    ]);
   });
 });

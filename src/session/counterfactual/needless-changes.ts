@@ -18,6 +18,7 @@ import {
 } from '#domain/selectors';
 import { ms, serializeCanonical } from '#kernel';
 import { haveSameObject } from '../guides/guides.ts';
+import { listMetObjectives } from '../help/milestones.ts';
 import { getReferenceRun } from '../scoring/reference-run.ts';
 import { getOutcome } from '../scoring/score-run.ts';
 import type { Session } from '../session-types.ts';
@@ -60,6 +61,14 @@ const isLinkTest = (session: Session, { command, at }: LogEntry): boolean =>
   at > 0 &&
   portLinkState(session.worldAt(ms(at - 1)), command.port as PortId) === 'down';
 
+/** With the clock stopped, a replay meets an objective at the same time, although it had to wait for this command. */
+function meetsObjective(session: Session, entry: LogEntry): boolean {
+  if (session.frame().world.goal.objectives.every(({ metAt }) => metAt !== entry.at)) return false;
+  const index = session.log().indexOf(entry);
+  const countMet = (logLength: number) => listMetObjectives(session.worldAt(entry.at, logLength)).length;
+  return countMet(index + 1) > countMet(index);
+}
+
 /** A change and its reversal are one item (F2), because the reversal alone was needed. */
 function groupByObject(entries: readonly LogEntry[]): readonly NeedlessChange[] {
   const groups: [TimedCommand, ...TimedCommand[]][] = [];
@@ -88,7 +97,17 @@ export function findNeedlessChanges(
     type === 'fault.healed' && cause.kind === 'command' ? cause.seq : [],
   );
   const effective = [...listOwnOutages(world).map(({ seq }) => seq), ...repairs];
+  const decisive = listOwnActions(session).filter((entry) => meetsObjective(session, entry));
+  const isReversed = ({ seq, command }: LogEntry) =>
+    command.type === 'disconnectCable' &&
+    decisive.some(
+      (one) =>
+        one.seq > seq &&
+        one.command.type === 'connectCable' &&
+        [one.command.from, one.command.to].includes(command.port),
+    );
   const candidates = listOwnActions(session)
+    .filter((entry) => !decisive.includes(entry) && !isReversed(entry))
     .filter(({ seq, command }) => !effective.includes(seq) && !isPrecaution(command))
     .filter((entry) => !isLinkTest(session, entry))
     .filter(({ command }) => !solution.has(serializeCanonical(command)) && !reported.includes(command));
