@@ -122,6 +122,10 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
       await page.locator('.place-figure canvas').waitFor();
     },
   ],
+  'describe-cluster': [
+    '#/sandbox/describe/file-servers',
+    (page) => page.getByLabel('Cluster name').fill('LONFILES'),
+  ],
   sandbox: ['#/sandbox/n-plus-one', (page) => page.getByRole('button', { name: /^Node NODE1/ }).click()],
   practice: ['#/practice'],
   title: ['#/'],

@@ -88,8 +88,13 @@ export function markFaultTakenEffect(tx: Tx, fault: FaultId): void {
  * evaluated first.
  */
 export function handleDeadline(tx: Tx): void {
-  if (isShift(tx.world.goal)) settleObjectives(tx);
+  endShift(tx);
   failAtDeadline(tx);
+}
+
+/** A replay that must outlast the deadline schedules this in its place. */
+export function endShift(tx: Tx): void {
+  if (isShift(tx.world.goal)) settleObjectives(tx);
 }
 
 function settleObjectives(tx: Tx): void {

@@ -16,7 +16,13 @@ import { settleHandover } from './handover/track-weaknesses.ts';
 import { incidentCommands } from './incident/incident-commands.ts';
 import { settleCauses } from './incident/incident-state.ts';
 import { confirmRedundancy } from './risk-events.ts';
-import { handleDeadline, markFaultTakenEffect, settleGoal, triggerPlannedFault } from './settle-goal.ts';
+import {
+  endShift,
+  handleDeadline,
+  markFaultTakenEffect,
+  settleGoal,
+  triggerPlannedFault,
+} from './settle-goal.ts';
 import { settleLedger } from './settle-ledger.ts';
 
 const onFault: Readonly<Record<string, QueuedEventHandler>> = {
@@ -37,6 +43,7 @@ const onOrphanedFault: Readonly<Record<string, QueuedEventHandler>> = {
 
 const onGoal: Readonly<Record<string, QueuedEventHandler>> = {
   DEADLINE: handleDeadline,
+  SHIFT_OVER: endShift,
   CHECK_CAUSES: settleCauses,
   WRAP_UP_OVER: beginClosing,
   CONTINUE_CLOSING: continueClosing,

@@ -22,9 +22,9 @@ export function startReplay(
     at,
     ...(pinsTargets && { hit }),
   }));
-  // A wrap-up can outlast the deadline. The goal is then still checked at that time, which completes a shift.
+  // A wrap-up can outlast the deadline. That time then completes a shift, but does not end the replay.
   const queue = start.queue.map((item) =>
-    item.event.type === 'DEADLINE' && item.at < end.now ? { ...item, event: { type: 'CHECK_CAUSES' } } : item,
+    item.event.type === 'DEADLINE' && item.at < end.now ? { ...item, event: { type: 'SHIFT_OVER' } } : item,
   );
   const goal = { ...start.goal, objectives, outcome: 'running', endedAt: null } as const;
   return pinFaultsToOccurrences({ ...start, goal, queue }, faults);

@@ -1,5 +1,5 @@
 import type { Command, World } from '#domain';
-import { findResourceByName, getGenerationRules } from '#domain/selectors';
+import { findResourceByName, getGenerationRules, listOperationalMemberIds } from '#domain/selectors';
 import { findAdminNode, findOwnNode, listActiveMembers, listDirectoryClients } from '../targets.ts';
 import { directoryLines } from './directory-lines.ts';
 
@@ -12,14 +12,13 @@ export function selectNode(world: World, command: Command): string {
     case 'validateCluster':
       return command.nodes[0] ?? '';
     // A new group belongs to the node that receives the request.
-    case 'createGroup':
+    case 'createGroup': {
+      const oldest = world.entities.node[listOperationalMemberIds(world)[0] ?? 'node:']?.name;
       return (
         command.owner ??
-        findAdminNode(
-          world,
-          command.preferredOwners.find((one) => members.includes(one)),
-        )
+        findAdminNode(world, command.preferredOwners.find((one) => members.includes(one)) ?? oldest)
       );
+    }
     case 'configureApplication':
       return findAdminNode(
         world,
