@@ -57,7 +57,11 @@ export const FOLDERS = {
   },
   released: { imports: ['session', 'domain', 'kernel'], types: ['levels', 'exam'], npm: [] },
   content: { imports: [], types: ['domain', 'domain/selectors', 'session', 'i18n'], npm: [] },
-  report: { imports: ['content', 'session', 'domain/selectors', 'i18n/duration'], types: ['domain', 'i18n'], npm: [] },
+  report: {
+    imports: ['content', 'session', 'domain/selectors', 'i18n/duration'],
+    types: ['domain', 'i18n'],
+    npm: [],
+  },
   i18n: { imports: ['kernel/time'], types: [], npm: ['i18next'] },
   ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components', 'dequal'] },
   consoles: {

@@ -113,6 +113,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
       'e2e/{screens-shell,navigation,course-map,daily-challenge,new-build,failed-downloads,offline,privacy}',
     ],
     'src/app': ['unit/app/*', 'e2e/size-budgets'],
+    'src/report': ['unit/session/runbook', 'unit/app/handouts', 'unit/cli/own-cluster', 'e2e/own-cluster'],
     'src/{i18n,content}': [
       'unit/{glossary,coach}/*',
       'levels/current-lab-text',

@@ -9,6 +9,7 @@ import { GENERATED_FOLDER, LEVELS_PAGE, renderGeneratedPages } from '../../scrip
 import { renderKeyTables } from '../../scripts/docs/key-tables.ts';
 import { anchorOf, MAX_LINE_LENGTH } from '../../scripts/docs/markdown.ts';
 import { coursePlanSchema, lessonStepSchema } from '../../src/classroom/course-plan.ts';
+import { clusterDescriptionSchema } from '../../src/levels/cluster/description-schema.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { faultyRunsSchema, solutionSchema } from '../../src/levels/script-schema.ts';
 import { levelTextSchema } from '../../src/levels/text-schema.ts';
@@ -44,6 +45,7 @@ const schemas: Readonly<Record<string, z.core.$ZodType>> = {
 
 function schemaForExample(page: string, example: object): z.core.$ZodType {
   if (Array.isArray(example)) return z.array(lessonStepSchema);
+  if (page.endsWith('own-cluster.md')) return clusterDescriptionSchema;
   if ('saveAndReturn' in example) return examSchema;
   const [key = ''] = Object.keys(example);
   // Exam objectives and level objectives use the same key.

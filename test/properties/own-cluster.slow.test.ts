@@ -1,4 +1,3 @@
-import { planHelp } from '../../src/session/help/plan-help.ts';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeDomainEvent, formatWindowsEventMessage } from '#content';
 import { createTranslator } from '#courseware/translate';
@@ -18,6 +17,7 @@ import {
   TRIAL_LIMIT_MS,
 } from '#session';
 import { createAddressPlan } from '../../src/app/game/generated-address-plan.ts';
+import { planHelp } from '../../src/session/help/plan-help.ts';
 import { createRandomDescription, DEFAULT_NAMES } from '../support/random-description.ts';
 import { typeLines } from '../support/typed-lines.ts';
 

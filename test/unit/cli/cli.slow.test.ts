@@ -144,7 +144,7 @@ describe('play', () => {
   });
 
   it.each([
-    [['play'], 'Specify either a level or a save file.'],
+    [['play'], 'Specify one level, save file or cluster description.'],
     [['play', 'nowhere'], 'The level "nowhere" was not found.'],
     [['play', '01-first-cluster', '--seed', 'x'], 'Use a whole number from 0 to 4294967295.'],
     [['play', '01-first-cluster', '--until', 'soon'], 'Use a duration such as 90s'],

@@ -80,7 +80,7 @@ describe('argument parsing', () => {
     ['sim items --only --data', "'--only <id>' argument missing"],
     ['sim evidence no.json --key --3qZ8vKx1mR_b7TfW2nYc5LhJ0dGs9uEaP4oXiB6wA', 'The file was not found'],
     ['sim play --from save.json --seed 1', 'cannot be used with'],
-    ['sim play 01-first-cluster --from save.json', 'either a level or a save'],
+    ['sim play 01-first-cluster --from save.json', 'one level, save file or cluster'],
     ['scorm', "missing required argument 'content'"],
     ['scorm course --version', 'requires 1.2 or 2004'],
     ['scorm course --version 3', '1.2, 2004'],
