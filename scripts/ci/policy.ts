@@ -106,7 +106,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/app/{challenge,year}': ['e2e/{design,challenge,year}*'],
     'src/app/editor': ['e2e/{level-editor*,custom-levels}'],
-    'src/app/sandbox': ['**/sandbox*'],
+    'src/app/sandbox': ['**/sandbox*', '**/own-cluster'],
     'src/app/handbook': ['**/handbook*'],
     'src/app/game': ['properties/run-actor', 'e2e/{two-tabs,resilience,archived-runs,imported-files}'],
     'src/app/{home,shell,platform}': [

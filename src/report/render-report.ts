@@ -1,6 +1,6 @@
 import { formatPortLabel } from '#content';
 import type { World } from '#domain';
-import { getGenerationRules, rows } from '#domain/selectors';
+import { getGenerationRules, listDomainControllers, rows } from '#domain/selectors';
 import type { Runbook, Trial } from '#session';
 import { readAddressPlan } from './address-rows.ts';
 import { renderAddressTable } from './address-table.ts';
@@ -8,7 +8,7 @@ import { toCabling } from './cabling.ts';
 import { drawCabling } from './cabling-diagram.ts';
 import { renderFailures } from './failure-section.ts';
 import { type Html, html, table } from './html.ts';
-import { reportStyle } from './report-style.ts';
+import { landscapeStyle, MAX_PORTRAIT_COMPUTERS, reportStyle } from './report-style.ts';
 import { renderRunbook } from './runbook-section.ts';
 import type { Wording } from './wording.ts';
 
@@ -40,10 +40,13 @@ export function renderReport({ title, cluster, runbook }: ReportContents, wordin
   const say = (key: string, values = {}) => wording.translate(`report:${key}`, values);
   const section = (key: string, body: Html) =>
     html`<section><h2>${say(`${key}.title`)}</h2>${body}</section>`;
+  const computers = cluster
+    ? rows(cluster.world, 'node').length + listDomainControllers(cluster.world).length
+    : 0;
   const heading = say(cluster ? 'title' : 'runbookTitle', { title });
   return html`<!doctype html>
 <html lang="${wording.language}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${heading}</title>${reportStyle}</head>
+<title>${heading}</title>${reportStyle}${computers > MAX_PORTRAIT_COMPUTERS && landscapeStyle}</head>
 <body><main><h1>${heading}</h1><p class="notice">${say('notice')}</p>
 ${cluster && section('cluster', renderCluster(cluster.world, wording))}
 ${cluster && section('failures', renderFailures(cluster.world, cluster.trials, wording))}

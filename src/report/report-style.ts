@@ -35,5 +35,11 @@ dd { margin: 0; }
   th, td, .failures :is(th, td) { display: block; width: auto; border: 0; }
   td::before { content: attr(data-label) ": "; }
 }
+section:has(.runbook):not(:first-of-type) { break-before: page; }
 @media print { body { max-width: none; padding: 0 1px; font-size: 10pt; } }
 </style>`;
+
+/** A diagram with more computers than this is too small to read on a portrait page. */
+export const MAX_PORTRAIT_COMPUTERS = 6;
+
+export const landscapeStyle = html`<style>@page { size: landscape; }</style>`;

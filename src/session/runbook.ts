@@ -94,7 +94,8 @@ const places: { readonly [Place in CommandPlace]?: RunbookStep['place'] | null }
 
 const MAX_RESULTS = 5;
 /** The events that report a transition, the game's bookkeeping, or what the interruptions already say. */
-const NO_RESULT = /^(objective|level|incident|risk|outage|mail|command|fault)\.|\.(started|pending)$/i;
+const NO_RESULT =
+  /^(objective|level|incident|risk|outage|mail|command|fault)\.|^group\.(moving|failingOver|failingBack|takingOffline|bringingOnline)$|\.starting$/;
 /** The longest that a step in progress is followed. */
 const MAX_FINISH_MS = hours(12);
 
