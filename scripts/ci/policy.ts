@@ -61,6 +61,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     ],
     'src/domain/{records,failover/validation,**/*faults*}': ['unit/domain/fault-evidence'],
     'src/domain/failover': ['levels/{current-lab*,patch-script}', 'properties/dynamic-quorum'],
+    'src/session/guides': ['unit/session/command-lines/*', 'unit/coach/*'],
     'src/session/{help,repairs}': ['unit/coach/*', 'properties/help', 'e2e/help', 'levels/current-labs'],
     'src/session': ['unit/session/*', 'levels/pace', 'modes/*'],
     'src/{kernel,domain,session}': [

@@ -21,6 +21,11 @@ const lineStyleOf = ({ kind, isPlanned }: Link): LineStyle =>
 const formatLink = ({ ends }: Link): string =>
   ends.map(({ device, port }) => `${device} ${port}`.trim()).join(' – ');
 
+/** The reader's font can be wider than the layout expects. */
+const MAX_CHARACTER_WIDTH = 10;
+
+const condense = (width: number): Html => html` textLength="${width}" lengthAdjust="spacingAndGlyphs"`;
+
 const drawLine = (style: LineStyle, points: string): Html =>
   html`<polyline data-line="${style}" points="${points}" fill="none" stroke="#000" ${strokes[style]}/>`;
 
@@ -54,7 +59,7 @@ function drawDevice({ x, y, width, height, device, isComputer }: DeviceBox, tran
   const [textX, middle] = [isComputer ? x + width / 2 : x + 6, y + height / 2];
   return html`<g class="handout-device" data-planned="${String(device.isPlanned)}" text-anchor="${isComputer ? 'middle' : 'start'}">
 <rect x="${x}" y="${y}" width="${width}" height="${height}" rx="3" fill="${isComputer ? '#fff' : '#eee'}" stroke="#000" ${device.isPlanned ? DOTTED : strokes.lan}/>
-<text x="${textX}" y="${middle - 2}"><tspan font-size="13" font-weight="600">${device.name}</tspan>${!isComputer && ` · ${rack}`}</text>
+<text x="${textX}" y="${middle - 2}"${isComputer && device.name.length * MAX_CHARACTER_WIDTH > width && condense(width - 8)}><tspan font-size="13" font-weight="600">${device.name}</tspan>${!isComputer && ` · ${rack}`}</text>
 <text x="${textX}" y="${middle + 11}">${isComputer ? rack : model}</text></g>`;
 }
 
@@ -66,7 +71,7 @@ function drawSockets({ link, sockets }: Wire): readonly Html[] {
       port === ''
         ? html`<circle r="4"/>`
         : html`<rect x="${-width / 2}" y="${-height / 2}" width="${width}" height="${height}" fill="#fff" stroke="#000" ${strokes.lan}/>`;
-    const fit = port.length > 4 && html` textLength="${width - 3}" lengthAdjust="spacingAndGlyphs"`;
+    const fit = port.length > 4 && condense(width - 3);
     return html`<g transform="translate(${x} ${y})" font-size="10" text-anchor="middle">${shape}<text y="3.5"${fit}>${port}</text></g>`;
   });
 }

@@ -1,11 +1,12 @@
 import { formatPortLabel } from '#content';
 import type { World } from '#domain';
-import { getGenerationRules, listDomainControllers, rows } from '#domain/selectors';
+import { listDomainControllers, rows } from '#domain/selectors';
 import type { Runbook, Trial } from '#session';
 import { readAddressPlan } from './address-rows.ts';
 import { renderAddressTable } from './address-table.ts';
 import { toCabling } from './cabling.ts';
 import { drawCabling } from './cabling-diagram.ts';
+import { renderSummary } from './cluster-summary.ts';
 import { renderFailures } from './failure-section.ts';
 import { type Html, html, table } from './html.ts';
 import { landscapeStyle, MAX_PORTRAIT_COMPUTERS, reportStyle } from './report-style.ts';
@@ -29,7 +30,7 @@ function renderCluster(world: World, { translate }: Wording): Html {
     ([site, racks]) =>
       html`<p>${translate('report:cluster.site', { site, racks: racks.join(', '), count: racks.length })}</p>`,
   );
-  return html`<p>${getGenerationRules(world).productName}, ${world.directory.domain}</p>
+  return html`${renderSummary(world, translate)}
 <figure>${drawCabling(toCabling({ devices: rows(world, 'device'), cables: rows(world, 'cable') }), translate)}</figure>${sites}
 <h3>${translate('handout:addresses.title', {})}</h3>${renderAddressTable(readAddressPlan(world), translate)}
 <h3>${say('cabling')}</h3>${table(['cable', 'from', 'to'].map(say), cables)}`;

@@ -16,7 +16,7 @@ th, td { padding: 0.15em 0.45em; border: 1px solid #777; text-align: start; vert
 th { font-weight: 600; }
 .failures :is(th, td) { width: 33%; }
 tr, li, figure { break-inside: avoid; }
-figure { margin: 0; }
+figure { margin: 0.6em 0 0; }
 .handout-legend { display: flex; flex-wrap: wrap; gap: 0 1.5em; margin: 0.3em 0; }
 .handout-legend, .runbook, .columns { padding: 0; list-style: none; }
 .columns { columns: 22em; font-size: 0.85em; }

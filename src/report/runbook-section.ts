@@ -6,12 +6,19 @@ import {
   describeWeaknessFix,
   getFaultEndMessageParams,
 } from '#content';
-import type { DomainEvent } from '#domain';
+import type { CommandType, DomainEvent } from '#domain';
 import type { Interruption, Runbook, RunbookEntry, RunbookStep } from '#session';
 import { type Html, html } from './html.ts';
 import type { Wording } from './wording.ts';
 
 const USER_MINUTE = 60_000;
+
+/** The steps whose result is a state that no event reports. */
+const expectedStates: Partial<Record<CommandType, string>> = {
+  pauseNode: 'isPaused',
+  resumeNode: 'isUp',
+  resumeClusterNode: 'isUp',
+};
 
 function describeInterruption(
   one: Interruption,
@@ -26,6 +33,7 @@ function describeInterruption(
   return translate(`report:runbook.${isOngoing ? 'ongoing' : 'interruption'}`, {
     who,
     duration: formatDuration(durationMs),
+    minutes: formatNumber(one.userMs / USER_MINUTE),
   });
 }
 
@@ -52,7 +60,7 @@ function renderEntry(entry: RunbookEntry, { events, startsAt }: Runbook, wording
   if (entry.kind === 'event')
     return html`<li class="event"><h3>${say('event', { event: describe(entry.event) })}</h3>${time}<dl>${fact('outcome', results)}${affected}</dl></li>`;
   return html`<li><h3>${say('step', { number: entry.number, step: describeCommand(entry.command, translate) })}</h3>${time}${renderDirections(entry, wording)}
-<dl>${fact('check', results.length > 0 ? results : [say('noError')])}${affected}</dl></li>`;
+<dl>${fact('check', results.length > 0 ? results : [say(expectedStates[entry.command.type] ?? 'noError', entry.command)])}${affected}</dl></li>`;
 }
 
 export function renderRunbook(runbook: Runbook, wording: Wording): Html {

@@ -8,11 +8,13 @@ import {
   type World,
 } from '#domain';
 import {
+  CUMULATIVE_UPDATE_ID,
   faultIdStartedBy,
   getLossWeightedUserCount,
   isIncidentCommand,
   listServices,
   lostUserMs,
+  STORAGE_ACCOUNT_NAME,
 } from '#domain/selectors';
 import { hours } from '#kernel';
 import { listAcceptedEntries } from './counterfactual/replay-without.ts';
@@ -77,6 +79,9 @@ const secrets: Readonly<Record<string, string>> = {
   newPassword: 'NEW-PASSWORD',
   accessKey: 'ACCESS-KEY',
 };
+
+/** The values in a line that exist only in the game. */
+const madeUpValues = [CUMULATIVE_UPDATE_ID, STORAGE_ACCOUNT_NAME];
 
 /** The places that are no console. Null means that its commands belong to the game. */
 const places: { readonly [Place in CommandPlace]?: RunbookStep['place'] | null } = {
@@ -210,7 +215,9 @@ export function createRunbook(session: Session): Runbook {
     events: world.events,
     lostUserMs: lostUserMs(world) - lostUserMs(start),
     weaknesses: listAddedWeaknesses(start, world),
-    placeholders: Object.values(secrets).filter((name) => new RegExp(`(?<!-)${name}`).test(typed)),
+    placeholders: [...Object.values(secrets), ...madeUpValues].filter((name) =>
+      new RegExp(`(?<!-)${name}`).test(typed),
+    ),
     isPartial: session.base !== null,
     wasInProgress: world.now > present.now,
   };

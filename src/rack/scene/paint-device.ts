@@ -17,6 +17,8 @@ type Context = CanvasRenderingContext2D;
 /** A name smaller than this, in pixels, is enlarged to replace the status text. The LED shows the status. */
 const MIN_NAME_PX = 8.5;
 const MAX_NAME_SIZE = 20;
+/** A longer name shows only its end until the room is zoomed far enough to read all of it. */
+const SHORT_NAME_LENGTH = 8;
 
 /**
  * Paints a device without its parts. It dims an unpowered device, matches the drawn sockets to its actual ports (rear),
@@ -125,12 +127,14 @@ function paintPlate(
   const fault = device.led === 'fault';
   const color = fault ? '#ff9b9b' : device.powered ? '#f4f9fc' : '#aebdc8';
   if (name !== undefined) {
-    const isTiny = fitFontSize(device.name, name, MAX_NAME_SIZE) * zoom < MIN_NAME_PX;
-    if (isTiny && status !== undefined && status.x === name.x) {
+    const isTooSmall = (caption: string) => fitFontSize(caption, name, MAX_NAME_SIZE) * zoom < MIN_NAME_PX;
+    const isShortened = device.name.length > SHORT_NAME_LENGTH && isTooSmall(device.name);
+    const shown = isShortened ? `…${device.name.slice(2 - SHORT_NAME_LENGTH)}` : device.name;
+    if (isTooSmall(shown) && status !== undefined && status.x === name.x) {
       const both = { ...name, height: status.y + status.height - name.y };
-      drawFittedText(context, device.name, at(box, both), color, zoom, 600, MAX_NAME_SIZE);
+      drawFittedText(context, shown, at(box, both), color, zoom, 600, MAX_NAME_SIZE);
     } else {
-      drawFittedText(context, device.name, at(box, name), color, zoom, 600, MAX_NAME_SIZE);
+      drawFittedText(context, shown, at(box, name), color, zoom, 600, MAX_NAME_SIZE);
       if (status !== undefined) {
         // The rear of a PDU has no space for a display.
         const watts = device.status === 'on' && slots['lcd'] === undefined ? device.power?.watts : undefined;

@@ -105,6 +105,9 @@ function ClusterOutline(props: { readonly x: number; readonly width: number; rea
   );
 }
 
+/** A name that would be wider than its box is condensed. */
+const CHARACTER_WIDTH = 9;
+
 function DeviceBox(props: {
   readonly x: number;
   readonly y: number;
@@ -120,7 +123,15 @@ function DeviceBox(props: {
     <g data-kind={kind} className="topology-box">
       <rect x={x} y={y} width={width} height={height} rx="5" />
       {kind === 'switch' ? null : <circle cx={x + 14} cy={y + 15} r="4" className="topology-lamp" />}
-      <text x={x + width / 2} y={y + height / 2 + (hasNote ? -3 : 5)} className="topology-name">
+      <text
+        x={x + width / 2}
+        y={y + height / 2 + (hasNote ? -3 : 5)}
+        className="topology-name"
+        {...(props.name.length * CHARACTER_WIDTH > width && {
+          textLength: width - 8,
+          lengthAdjust: 'spacingAndGlyphs',
+        })}
+      >
         {props.name}
       </text>
       {hasNote && (

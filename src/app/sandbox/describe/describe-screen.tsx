@@ -129,8 +129,14 @@ function DescribeForm({
         <p className="app-text">{t('lead')}</p>
         <FieldErrors messages={fileErrors} />
         <div className="describe-columns">
+          {/* An error that appeared on blur would move a button away from under the pointer. */}
           <DescriptionFormContext value={form}>
-            <Form noValidate onSubmit={ifValid(build)} onBlur={() => setTyping(undefined)}>
+            <Form
+              noValidate
+              onSubmit={ifValid(build)}
+              onClick={() => setTyping(undefined)}
+              onKeyUp={({ key }) => key === 'Tab' && setTyping(undefined)}
+            >
               <FormSections />
               <div className="describe-actions">
                 <ActionButton kind="primary" type="submit">

@@ -111,7 +111,7 @@ function fitPhrase(
   return { text: shown, color, width, ...(icon === undefined ? {} : { icon }) };
 }
 
-/** Ends text with an ellipsis if it is too wide in the current font. */
+/** Shortens text that is too wide in the current font. A numbered name keeps its end, which tells it from others. */
 export function shortenText(context: Context, text: string, available: number): string {
   const fullWidth = context.measureText(text).width;
   let [shown, width] = [text, fullWidth];
@@ -120,7 +120,7 @@ export function shortenText(context: Context, text: string, available: number): 
     width > available && length > 0;
     length -= 1
   ) {
-    shown = `${text.slice(0, length).trimEnd()}…`;
+    shown = /^\S+\d$/.test(text) ? `…${text.slice(-length)}` : `${text.slice(0, length).trimEnd()}…`;
     width = context.measureText(shown).width;
   }
   return shown;
