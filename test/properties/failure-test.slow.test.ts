@@ -48,11 +48,12 @@ describe('the failure test', () => {
     const [{ world }, json] = [session.frame(), JSON.stringify(session.frame().world)];
     const trials = runAllTrials(world);
     expect(JSON.stringify(world)).toBe(json);
+    const hasRemoteWitness = ['share', 'cloud'].includes(world.cluster?.dynamicQuorum?.witness?.kind ?? '');
     const parts = (['device', 'cable', 'disk'] as const).map((kind) => rows(world, kind).length);
     expect(
       new Set(trials.flatMap(({ part, target }) => (part.kind === 'part' ? [] : JSON.stringify(target))))
         .size,
-    ).toBe(parts.reduce((a, b) => a + b, Object.keys(world.sites ?? {}).length));
+    ).toBe(parts.reduce((a, b) => a + b, Object.keys(world.sites ?? {}).length + Number(hasRemoteWitness)));
     for (const trial of trials) expectSameInSession(session, trial, TRIAL_LIMIT_MS);
     expectTruthfulIndicator(world, trials);
   });

@@ -31,7 +31,6 @@ import {
 import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
 import { findManualRepair } from '../../../src/app/sandbox/faults/repair-results.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
-import { faultKindsOf2003 } from '../../support/fault-kinds.ts';
 
 const faultKinds = Object.keys(faultSpecs) as FaultKind[];
 const worldOf = (session: Session): World => session.frame().world;
@@ -163,7 +162,7 @@ describe('sandbox faults', () => {
 
   it('offers every fault kind in at least one template', () => {
     const offered = new Set([...offersByTemplate.values()].flat(2).map(({ fault }) => fault));
-    expect([...offered].toSorted()).toEqual(faultKindsOf2003.toSorted());
+    expect([...offered].toSorted()).toEqual(faultKinds.toSorted());
   });
 
   // After a system disk failure, the user must also restore or reinstall Windows.

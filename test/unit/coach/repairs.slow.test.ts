@@ -22,6 +22,7 @@ import {
 } from '#session';
 import { sandboxTemplateIds } from '../../../src/app/platform/routes/sandbox-ids.ts';
 import { describeDirections } from '../../../src/app/play/coach/directions.ts';
+import { findPlace } from '../../../src/app/play/coach/find-place.ts';
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { planWeaknessChange } from '../../../src/authoring/laws/weakness-changes.ts';
@@ -103,6 +104,8 @@ function introduce(kind: Exclude<WeaknessId, 'planDeviation'>) {
   for (const start of starts) {
     const session = start.fork(worldOf(start).now);
     const [planned] = planWeaknessChange(worldOf(session), kind);
+    // Server Core has no console in which to dissolve a team.
+    if (otherChanges[kind]?.some((command) => findPlace(worldOf(session), command) === null)) continue;
     const commands = otherChanges[kind] ?? planned;
     for (const command of commands)
       if (session.submit(command).ok) wait(session, minutes(command.type.includes('Exchange') ? 60 : 3));
