@@ -40,6 +40,8 @@ const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: stri
 };
 
 const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
+  ['report', 'domain'],
+  ['report', 'i18n'],
   ['prompt', 'i18n/resources'],
   ['exam', 'session'],
   ['lms', 'session'],
