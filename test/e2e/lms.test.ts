@@ -65,6 +65,23 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);
 });
 
+it('a retry from before the first action is a practice run that survives a reload', async () => {
+  const lms = await startLms('00-first-five-minutes');
+  const { page, game } = await openLms(lms);
+  await game.getByRole('button', { name: 'Enter the rack room' }).click();
+  await openWiringList(game);
+  await game.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).press('Enter');
+  const debrief = game.getByRole('link', { name: 'View debrief' });
+  while (!(await debrief.isVisible())) await skipAhead(game);
+  await debrief.press('Enter');
+  await game.getByRole('button', { name: 'Practice it (ungraded)' }).press('Enter');
+  await game.getByText('This is a practice run').waitFor();
+  await page.reload();
+  await game.getByRole('button', { name: 'Continue' }).click();
+  await game.getByText('This is a practice run').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});
+
 it('a design challenge fits below the status bar, and is completed when its design is submitted', async () => {
   const lms = await startLms('59-design-inherited-cluster', '--version', '1.2');
   const { page, game } = await openLms(lms);

@@ -5,10 +5,10 @@ import type { AppServices } from '../platform/services.ts';
 import { parseEditorPlayMode } from '../platform/store/custom-level-index.ts';
 import { getRunSeed } from '../platform/store/runs.ts';
 import { loadAnyLevel } from './custom-levels/load-any-level.ts';
-import { archiveLevelRun, openStoredRun } from './level-runs.ts';
+import { openStoredRun, replaceLevelRun } from './level-runs.ts';
 import { drawLevelSeed } from './level-seed.ts';
 import { findRestrictedAttempt } from './restricted-attempt.ts';
-import { findOpenGame, openInAdvance } from './run-actor.ts';
+import { openInAdvance } from './run-actor.ts';
 import type { RunRequest } from './run-request.ts';
 
 export type SoloRefusal =
@@ -53,11 +53,11 @@ export const preloadSoloRun = (services: AppServices, levelId: string, seed: num
   openInAdvance(services, createSoloRequest(levelId, seed));
 
 /** Archives the level's run, and goes to the play screen with another session of it, such as a fork. */
-export async function continueInSolo(services: AppServices, session: Session): Promise<void> {
-  const levelId = session.level.id;
-  await archiveLevelRun(services, levelId);
-  const restore = async () => ok({ session: withoutRealTime(session) });
+export async function continueInSolo(services: AppServices, fork: Session): Promise<void> {
+  const [session, levelId] = [withoutRealTime(fork), fork.level.id];
+  // Autosave skips a run without actions, and an LMS package would start a new run in its place.
+  await replaceLevelRun(services, session);
+  const restore = async () => ok({ session });
   await openInAdvance(services, { mode: getMode(levelId), key: levelId, restore });
-  await findOpenGame(services)?.flush();
   navigate({ screen: 'play', levelId, seed: session.seed });
 }
