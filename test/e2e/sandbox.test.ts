@@ -126,6 +126,25 @@ describe('the sandbox', () => {
     await expect.poll(() => fault.inputValue()).toBe(germanValues.faultKind.hang);
   });
 
+  it('keeps the notice of a repair clear of the remaining steps on a phone', async () => {
+    const target = page.getByLabel('Target', { exact: true });
+    await target.selectOption({ label: await target.getByText(/^S: /).innerText() });
+    const fault = page.getByLabel('Fault', { exact: true });
+    await fault.selectOption({
+      label: await fault.getByText(englishValues.faultKind.raidFailure).innerText(),
+    });
+    await button(page, 'Inject fault').click();
+    await page.setViewportSize(VIEWPORTS.phone);
+    await button(page, /^Faults$/).click();
+    await button(page, /^Repair: RAID/).click();
+    const boxes = [page.locator('.answer[data-shown=true]'), page.locator('.sandbox-list').last()];
+    const measureGap = async () => {
+      const [notice, list] = await Promise.all(boxes.map((one) => one.boundingBox()));
+      return notice && list && Math.max(notice.y - list.y - list.height, list.y - notice.y - notice.height);
+    };
+    await expect.poll(measureGap).toBeGreaterThanOrEqual(0);
+  });
+
   it('keeps the run after a reload, apart from the course', async () => {
     await leaveDesign(page);
     await reloadAtRoute(page, inject('baseUrl'), DESIGN);

@@ -17,7 +17,7 @@ const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .ro
 const IN_USE = '[data-landmark=cart], dialog:modal, :is(a, button, input, select):focus:not(.message *)';
 const CONTROLS = `.top, .goal, .banners, .wrap-up, .inspector, .stage-bar, .sound-captions, .c-taskbar, .c-dialog,
   .c-menubar, .c-toolbar, .c-tree [role=row], .cluster-diagram > *, .room-tools > *, .challenge-top,
-  .challenge-tabs, [data-landmark=plate], [data-landmark=server]`;
+  .challenge-tabs, .sandbox-list, [data-landmark=plate], [data-landmark=server]`;
 const DISPLAYS = `[data-landmark=device], [data-landmark=office], .cluster-hotspots, .cluster-hotspots > *,
   .phase-strip, .c-window, .wiring-panel, .side > :not(.side-rest), .side-rest > *, .challenge-results`;
 
