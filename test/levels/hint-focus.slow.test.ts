@@ -103,6 +103,27 @@ it("keeps a custom lab's fault apart from a cable that the trainee has unplugged
   });
 });
 
+it("names the trainee's own change only for an objective that it could block (H7)", () => {
+  const readClues = (id: string, focus: string, command: Command) => {
+    const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+    expect(session.submit(command, 'trainee:1')).toMatchObject({ ok: true });
+    const views = createObjectiveTracker(session).objectives();
+    return getClues(session, views.find((one) => one.id === focus) ?? expect.fail(focus), null);
+  };
+  const unplug: Command = { type: 'disconnectCable', port: 'NODE2/hba1' };
+  const policy: Command = { type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 };
+  const aside = { isAuthoredTrue: true, command: null };
+  expect(readClues('27-not-arrived', 'mail', unplug)).toMatchObject({
+    ...aside,
+    symptoms: [{ kind: 'outage' }],
+  });
+  expect(readClues('66-overnight-work', 'redundancy', policy)).toMatchObject({ ...aside, symptoms: [] });
+  expect(readClues('66-overnight-work', 'redundancy', unplug)?.command?.type).toBe('connectCable');
+  expect(readClues('27-not-arrived', 'mail', { type: 'pauseNode', node: 'NODE2' })?.command?.type).toBe(
+    'resumeNode',
+  );
+});
+
 it("leaves out a level's own hints for steps that were taken before an upgrade (H5)", async () => {
   const id = '04-first-virtual-server';
   const session = createSession({ level: getBuiltInLevel(id), seed: 1 });

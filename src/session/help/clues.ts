@@ -35,6 +35,7 @@ import { hidesCauses } from './availability.ts';
 import { findEarlyTest } from './early-test.ts';
 import { type NextStep, serves } from './follow-plan.ts';
 import { isStepDone, matchSteps, type RunStep } from './open-steps.ts';
+import { canBlockObjective } from './own-problems.ts';
 import { traceSolution } from './solution-trace.ts';
 
 /** Something that is still open, as the trainee can see it. */
@@ -181,16 +182,16 @@ const isTestOver = ({ goal }: World, { need }: ObjectiveView): boolean =>
 function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
   const { world } = session.frame();
   const outage = findOutage(world);
-  const [own] = listOwnProblems(session);
-  // The trainee's own changes are not what keeps the level's fault from being repaired (H7).
-  const isAside = own !== undefined && view?.need.kind === 'initialFaultRepaired' && !view.isUndone;
-  if (own !== undefined && !isAside)
+  const problems = listOwnProblems(session);
+  const own = problems.find((problem) => view === null || canBlockObjective(world, problem, view));
+  if (own !== undefined)
     return {
       isAuthoredTrue: false,
       symptoms: [...outage, toSymptom(own)],
       command: findFirstCommand(session, own),
     };
-  const risks = isAside ? [] : listRiskSymptoms(session, world);
+  // A risk could come from a change of the trainee that does not concern this objective.
+  const risks = problems.length > 0 ? [] : listRiskSymptoms(session, world);
   const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...risks];
   const isPartlyDone = view?.need.kind === 'redundancyRestored' && view.progress.done > 0 && open.length > 0;
   const isOverdue = view?.progress.isAwaited === true && listNeglectedServices(world).length > 0;
