@@ -5,6 +5,7 @@ import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
 import type { FieldDefaults } from './field-defaults.ts';
 import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
+import { listOfferedKinds, suitsGeneration } from './offered-kinds.ts';
 import { SetupFaultField, selectSetupFault } from './setup-fault-field.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
@@ -32,16 +33,11 @@ export function ConditionOrFaultTargetField(props: {
   readonly value: ConditionOrFaultTarget;
   readonly forms: FormFieldsByKind;
   readonly labelKeyPrefix: 'need' | 'target' | 'constraint';
-  readonly kinds?: readonly string[];
 }) {
   const { t } = useTranslation('editor');
   const { draft, state } = useLevelDraft();
   const { path, value, forms } = props;
-  // A design challenge has exactly one condition, which no other level can use.
-  const isOffered = (kind: string) =>
-    (kind === 'designSubmitted') === (state.level.challenge !== undefined) &&
-    (kind !== 'causeFixed' || state.level.causes !== undefined);
-  const kinds = props.kinds ?? Object.keys(forms).filter((kind) => kind === value.kind || isOffered(kind));
+  const kinds = listOfferedKinds(state.level, forms, value.kind);
   const setKind = (kind: string) => {
     const [setupFault] = kind === 'initialFaultRepaired' ? listSetupFaults(state.level) : [];
     if (setupFault !== undefined) return draft.edit(selectSetupFault(path, setupFault));
@@ -103,10 +99,12 @@ function ValueField(props: {
           })),
           ...listVariantFaultIds(state.level).map((id) => ({ id, label: t('faults.ofVariant', { id }) })),
         ]
-      : choices.map((id) => ({
-          id,
-          label: t(choiceLabelKeys[id as FieldChoiceValue]),
-        }));
+      : choices
+          .filter((id) => id === props.value || suitsGeneration(state.level, id))
+          .map((id) => ({
+            id,
+            label: t(choiceLabelKeys[id as FieldChoiceValue]),
+          }));
   if (type === 'choices')
     return (
       <CheckboxGroupField

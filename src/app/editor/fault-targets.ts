@@ -7,10 +7,11 @@ import {
 } from '#levels';
 import { type ConditionOrFaultTarget, createConditionOrFaultTarget } from './condition-or-target-field.tsx';
 import type { FieldDefaults } from './field-defaults.ts';
+import { listOfferedKinds } from './offered-kinds.ts';
 
 const forms = getFaultTargetFormFields();
 
-/** Returns the target fields that a fault kind uses, and any others that `current` already has. */
+/** Returns the targets that a fault kind supports, with the fields that it uses or that `current` already has. */
 export function getTargetForms(kind: FaultKind, current: object = {}): FormFieldsByKind {
   const { optionalFields = [], scope } = faultSpecs[kind];
   const used: readonly string[] = [
@@ -18,9 +19,11 @@ export function getTargetForms(kind: FaultKind, current: object = {}): FormField
     ...(scope === undefined ? [] : ['storageGroup', 'store']),
   ];
   return Object.fromEntries(
-    Object.entries(forms).map(([targetKind, fields]) => [
+    getFaultTargetKinds(kind).map((targetKind) => [
       targetKind,
-      fields.filter(({ name, optional }) => !optional || name in current || used.includes(name)),
+      (forms[targetKind] ?? []).filter(
+        ({ name, optional }) => !optional || name in current || used.includes(name),
+      ),
     ]),
   );
 }
@@ -29,16 +32,17 @@ export function getTargetForms(kind: FaultKind, current: object = {}): FormField
 export function adaptTarget(
   kind: FaultKind,
   current: ConditionOrFaultTarget,
-  { directory, computers, disks }: Pick<LevelFileInput, 'directory' | 'computers' | 'disks'>,
+  level: Pick<LevelFileInput, 'directory' | 'computers' | 'disks' | 'generation'>,
   defaults: FieldDefaults,
 ): ConditionOrFaultTarget {
+  const { directory, computers, disks } = level;
   if (faultSpecs[kind].resourceType === 'Network Name')
     return { kind: 'resource', resource: defaults['resource'] ?? '' };
   if (faultSpecs[kind].targets === 'domainControllers')
     return { kind: 'device', device: directory.controller };
   if (kind === 'predictive' && !String(current['part']).includes('/bay'))
     return { kind: 'part', part: `${disks?.find(({ raid }) => raid !== undefined)?.array ?? 'ARRAY1'}/bay1` };
-  const kinds = getFaultTargetKinds(kind);
+  const kinds = listOfferedKinds(level, getTargetForms(kind), current.kind);
   const target = kinds.includes(current.kind)
     ? current
     : createConditionOrFaultTarget(forms, kinds[0] ?? 'cluster', defaults);

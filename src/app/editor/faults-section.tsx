@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { faultKinds, faultSpecs } from '#domain';
 import { getGenerationRules, isAvailableIn } from '#domain/selectors';
-import { getFaultTargetKinds, getObjectiveFormFields, type LevelFileInput } from '#levels';
+import { getObjectiveFormFields, type LevelFileInput } from '#levels';
 import {
   type ConditionOrFaultTarget,
   ConditionOrFaultTargetField,
@@ -13,6 +13,7 @@ import { toLevelKey } from './draft-errors.ts';
 import { adaptTarget, getTargetForms } from './fault-targets.ts';
 import { DebouncedTextField, LevelSelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
+import { listOfferedKinds } from './offered-kinds.ts';
 import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
@@ -87,13 +88,12 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         value={target}
         forms={getTargetForms(fault.kind, target)}
         labelKeyPrefix="target"
-        kinds={getFaultTargetKinds(fault.kind)}
       />
       <LevelSelectField
         label={t('editor:faults.when')}
         valueKeys={[toLevelKey([...path, 'when'])]}
         value={when?.kind ?? ''}
-        options={['', ...Object.keys(conditions)].map((id) => ({
+        options={['', ...listOfferedKinds(state.level, conditions, when?.kind)].map((id) => ({
           id,
           label:
             id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),

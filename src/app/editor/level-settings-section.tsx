@@ -3,6 +3,7 @@ import { getGenerationRules } from '#domain/selectors';
 import { consoleIds } from '#levels';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, LevelSelectField, parseWholeNumber } from './fields.tsx';
+import { suitsGeneration } from './offered-kinds.ts';
 import { EditorSection } from './section.tsx';
 import { useLevelDraft } from './use-level-draft.ts';
 
@@ -129,7 +130,9 @@ function CourseFields() {
         label={t('editor:setting.skills')}
         valueKeys={[toLevelKey(['course', 'skills'])]}
         values={course?.skills ?? []}
-        options={skills.map((id) => ({ id, label: t(`app:course.skill.${id}`) }))}
+        options={skills
+          .filter((id) => course?.skills?.includes(id) || suitsGeneration(state.level, id))
+          .map((id) => ({ id, label: t(`app:course.skill.${id}`) }))}
         onChange={(ids) => set(['course', 'skills'], ids)}
       />
     </>
