@@ -24,7 +24,7 @@ async function takeFromShelf(page: Page, part: string): Promise<void> {
 }
 
 async function backToEditor(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'Back to editor' }).click();
+  await page.getByRole('link', { name: 'Stop recording' }).click();
   await page.getByRole('heading', { name: 'Hardware' }).waitFor();
 }
 

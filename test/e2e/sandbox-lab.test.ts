@@ -42,8 +42,8 @@ it('turns a sandbox situation into a graded lab in a course', async () => {
   await page.getByRole('textbox', { name: 'Ticket (English)' }).fill(TICKET);
   await tabAndPress(button(page, 'Record repair'));
   await reconnectCable(page);
-  await page.getByText('select “Back to editor” to save your recording').first().waitFor();
-  await page.getByRole('link', { name: 'Back to editor' }).click();
+  await page.getByText('select “Stop recording” to save your recording').first().waitFor();
+  await page.getByRole('link', { name: 'Stop recording' }).click();
   await page.locator('.editor-pending:focus').waitFor();
   await tabAndPress(button(page, 'Save repair'));
   await button(page, 'Validate').and(page.locator(':not([aria-disabled])')).press('Enter');
@@ -106,7 +106,9 @@ it('turns a configuration mistake on a current cluster into a lab', async () => 
   await button(page, 'Record repair').click();
   await enter(repair);
   await button(page, 'Close incident…').waitFor();
-  await page.getByRole('link', { name: 'Back to editor' }).click();
+  // This author has seen only the lab's steps.
+  expect(await page.locator('body').innerText()).not.toMatch(/editor/i);
+  await page.getByRole('link', { name: 'Stop recording' }).click();
   await button(page, 'Save repair').click();
   await button(page, 'Validate').and(page.locator(':not([aria-disabled])')).click();
   await page.locator('.own-verdict[data-proved=true]').waitFor();

@@ -127,7 +127,7 @@ export class BrowserRecorder {
     await page.getByRole('listbox', { name: 'Connect to' }).selectOption('ARRAY1/a1');
     await page.keyboard.press('Enter');
     await this.button('Close incident…').waitFor();
-    await page.getByRole('link', { name: 'Back to editor' }).click();
+    await page.getByRole('link', { name: 'Stop recording' }).click();
     await this.click('Save repair', 'Validate');
     await page.locator('.own-verdict[data-proved=true]').waitFor();
   }

@@ -1,11 +1,19 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { planWeaknessChange, validateLevel } from '#authoring';
+import { getLevelDisclosure } from '#cluster-view';
 import { type Command, type WeaknessId, weaknessIds } from '#domain';
 import { gradeDiagnosis, isPossibleCause } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { MINUTE_MS, ms } from '#kernel';
 import { parseClusterDescription } from '#levels';
-import { createClusterLevel, createSession, followHelp, SANDBOX_SEED, type Session } from '#session';
+import {
+  createClusterLevel,
+  createSession,
+  followHelp,
+  listOpenRisks,
+  SANDBOX_SEED,
+  type Session,
+} from '#session';
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { analyzeRun, type RunAnalysis } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { mistakeKinds } from '../../../src/app/sandbox/lab/mistake-kinds.ts';
@@ -145,6 +153,42 @@ describe('the causes of a lab', () => {
     expect(analysis.causes).toMatchObject([{ kinds: ['restartPolicy'] }]);
     expect(createFiles(analysis)['text.en.yaml']).not.toMatch(/No users/);
     expectWorkingLab(analysis);
+  });
+});
+
+describe('the start of a lab', () => {
+  const pause: Command = { type: 'pauseNode', node: 'NODE2' };
+  const unplug: Command = { type: 'disconnectCable', port: 'NODE2/hba1' };
+  const turnOff: Command = { type: 'holdPowerButton', device: 'NODE1' };
+
+  function open(...commands: readonly Command[]) {
+    const run = start();
+    submit(run, ...commands);
+    const session = openRecording(createFiles(analyzeRun(run)));
+    return { session, text: session.level.texts['en'] ?? expect.fail() };
+  }
+
+  it('does not show that a node is paused, but keeps the alarms for other causes', () => {
+    const readStatus = ({ session }: ReturnType<typeof open>) => ({
+      showsStates: getLevelDisclosure(session.level, false).clusterStates,
+      risks: listOpenRisks(session, worldOf(session)).length,
+    });
+    expect(readStatus(open(pause))).toEqual({ showsStates: false, risks: 0 });
+    expect(readStatus(open(unplug))).toEqual({ showsStates: true, risks: 1 });
+  });
+
+  it('has a ticket that fits the number of problems', () => {
+    expect(open(pause).text.briefing.join()).toMatch(/Find the problem/);
+    for (const second of [unplug, turnOff]) {
+      const { summary, briefing } = open(pause, second).text;
+      expect(briefing.join()).toMatch(/more than one problem/);
+      expect([summary, ...briefing].join()).not.toMatch(/the (problem|(root )?cause)\b/);
+    }
+  });
+
+  it('has a different first hint for each objective', () => {
+    const hints = Object.values(open(pause, unplug, turnOff).text.objectives).map(({ hints }) => hints[0]);
+    expect(hints).toEqual([...new Set(hints)]);
   });
 });
 

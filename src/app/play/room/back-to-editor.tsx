@@ -4,7 +4,7 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { stripEditorPlaySuffix } from '../../platform/store/custom-level-index.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
 
-/** Links back to the level editor if the run was started from it. */
+/** Leads from a recording to the page that saves it: the level editor, or the steps of a lab from the sandbox. */
 export function BackToEditorLink({ game }: { readonly game: Game }) {
   const { t } = useTranslation('app');
   if (!game.can.recording) return null;

@@ -46,7 +46,8 @@ export function createLabFiles(
     deadline: RECORDING_DEADLINE,
     horizon: '720h',
     certification: [world.generation === undefined ? '70-284.run-clusters' : 'server-plus.troubleshooting'],
-    monitoring: 'alarms',
+    // The cluster view would label the node as paused, which is the whole diagnosis. Level 06 does the same.
+    monitoring: causes.some(({ kinds }) => kinds.includes('nodePaused')) ? 'none' : 'alarms',
     tools: getGenerationRules(world).isServerCore ? ['powershell'] : session.level.tools,
     ...setupToLevelFile(getSetupAtStart(session)),
     ...(plan.length > 0 && { plan }),
@@ -64,10 +65,12 @@ export function createLabFiles(
   const title = isFromChallenge
     ? t('lab:text.genericTitle')
     : t('lab:text.title', { template: sandboxText.title });
+  const count = causes.length;
+  const ticket = countAllAffectedUsers(world) > 0 ? 'ticket' : 'ticketWithoutOutage';
   const text = {
     title: title.slice(0, MAX_TITLE_LENGTH),
-    summary: t('lab:text.summary'),
-    briefing: [t(countAllAffectedUsers(world) > 0 ? 'lab:text.ticket' : 'lab:text.ticketWithoutOutage')],
+    summary: t('lab:text.summary', { count }),
+    briefing: [t(`lab:text.${ticket}`, { count })],
     plan: sandboxText.plan,
     objectives: Object.fromEntries(objectives.map((objective) => [objective.id, objective.text])),
     causes: Object.fromEntries(causes.map(({ summary }, index) => [toCauseId(index), { summary }])),

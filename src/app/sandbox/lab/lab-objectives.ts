@@ -33,7 +33,7 @@ export function listObjectives({ causes, healthy, session }: RunAnalysis) {
     text: {
       ...textOf('repair'),
       hints: [
-        clue,
+        index === 0 ? clue : t('lab:text.repair.furtherClue', { previous: index }),
         describe(`lab:text.repair.${clues[0]?.kind === 'weakness' ? 'settings' : 'approach'}`),
         ['{fixes}'],
       ],
