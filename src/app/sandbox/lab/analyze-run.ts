@@ -38,8 +38,7 @@ export function analyzeRun(run: Session): RunAnalysis {
   const graded = found
     .filter((one) => 'fixed' in one)
     .toSorted((a, b) => a.before.events.length - b.before.events.length);
-  const guessable = graded.every(({ isGuessable }) => isGuessable) ? graded : [];
-  const causes = graded.filter((one) => !guessable.includes(one));
+  const [causes, guessable] = graded.every(({ isGuessable }) => isGuessable) ? [[], graded] : [graded, []];
   const ungraded = [
     ...found.filter((one) => 'reason' in one),
     ...guessable.map(({ summary }) => ({ summary, reason: 'guessable' }) as const),

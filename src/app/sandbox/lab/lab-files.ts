@@ -39,16 +39,17 @@ export function createLabFiles(
   const { world } = session.frame();
   // The plan must not require a value that a mistake has set.
   const plan = derivePlannedSettings(sandboxText.plan, healthy);
+  const { supportsExchange, isServerCore } = getGenerationRules(world);
   const level = {
     id,
     chapter: 'cases',
     course: { minutes: 10 + 10 * causes.length, difficulty: 2, skills: ['diagnosis'] },
     deadline: RECORDING_DEADLINE,
     horizon: '720h',
-    certification: [world.generation === undefined ? '70-284.run-clusters' : 'server-plus.troubleshooting'],
+    certification: [supportsExchange ? '70-284.run-clusters' : 'server-plus.troubleshooting'],
     // The cluster view would label the node as paused, which is the whole diagnosis. Level 06 does the same.
     monitoring: causes.some(({ kinds }) => kinds.includes('nodePaused')) ? 'none' : 'alarms',
-    tools: getGenerationRules(world).isServerCore ? ['powershell'] : session.level.tools,
+    tools: isServerCore ? ['powershell'] : session.level.tools,
     ...setupToLevelFile(getSetupAtStart(session)),
     ...(plan.length > 0 && { plan }),
     objectives: objectives.map(({ text: _, ...objective }) => objective),

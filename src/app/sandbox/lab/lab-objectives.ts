@@ -11,8 +11,9 @@ import {
 import { t, translate } from '#i18n';
 import type { RunAnalysis } from './analyze-run.ts';
 
-type Subject = 'repair' | 'service' | 'redundancy' | 'nodes' | 'server';
-type TextKey = `lab:text.${Subject}.${'title' | 'clue' | 'approach'}` | 'lab:text.repair.settings';
+type Subject = 'service' | 'redundancy' | 'nodes' | 'server';
+type TextKey =
+  `lab:text.${Subject}.${'title' | 'clue' | 'approach'}` | `lab:text.repair.${'settings' | 'approach'}`;
 
 export const toCauseId = (index: number): string => `cause-${index + 1}`;
 
@@ -31,13 +32,13 @@ export function listObjectives({ causes, healthy, session }: RunAnalysis) {
     id: `repair-${index + 1}`,
     need: injected === undefined ? { kind: 'causeFixed', cause: toCauseId(index) } : fixed[0],
     text: {
-      ...textOf('repair'),
+      title:
+        causes.length > 1 ? t('lab:text.repair.numbered', { number: index + 1 }) : t('lab:text.repair.title'),
       hints: [
         index === 0 ? clue : t('lab:text.repair.furtherClue', { previous: index }),
         describe(`lab:text.repair.${clues[0]?.kind === 'weakness' ? 'settings' : 'approach'}`),
         ['{fixes}'],
       ],
-      ...(causes.length > 1 && { title: t('lab:text.repair.numbered', { number: index + 1 }) }),
     },
   }));
   const after = repairs.map(({ id }) => id);

@@ -10,6 +10,7 @@ import {
   type World,
 } from '#domain';
 import {
+  findEvsByName,
   findNameResource,
   findNodeByName,
   findResourceByName,
@@ -17,7 +18,6 @@ import {
   getGenerationRules,
   listClusterNodes,
   quorumResource,
-  rows,
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
@@ -53,7 +53,7 @@ function listComponents(world: World, name: string): readonly (string | undefine
   const quorum = quorumResource(world) ?? findWitnessResource(world);
   const isCluster = name === world.cluster?.name;
   const resource = findResourceByName(world, name) ?? findNameResource(world, name);
-  const group = resource?.group ?? rows(world, 'evs').find((evs) => evs.name === name)?.group;
+  const group = resource?.group ?? findEvsByName(world, name)?.group;
   return [
     world.entities.device[findNodeByName(world, name)?.device ?? 'dev:']?.name,
     ...(isCluster ? [quorum?.name, ...listClusterNodes(world).map((node) => node.name)] : []).toReversed(),
@@ -138,7 +138,7 @@ function toCause(
   if (components.length === 0) return { summary, reason: 'unsupported' };
   if (clues.length === 0) return { summary, reason: 'notVisible' };
   const { guessableIn = [] } = mistakeKinds[first.weakness] ?? {};
-  const isGuessable = guessableIn.includes(start.generation ?? '2003');
+  const isGuessable = guessableIn.includes(getGenerationRules(start).generation);
   const otherKinds = weaknesses.flatMap(({ weakness }) => mistakeKinds[weakness]?.otherKind ?? []);
   const conditions = weaknesses.flatMap((one) => toFixConditions(mistake, one));
   const fixed = [...new Map(conditions.map((one) => [JSON.stringify(one), one])).values()].slice(

@@ -6,7 +6,7 @@ import {
   type Weakness,
   type World,
 } from '#domain';
-import { listGroupPossibleOwners, listScoredServices, rows } from '#domain/selectors';
+import { findResourceByName, listGroupPossibleOwners, listScoredServices, rows } from '#domain/selectors';
 import type { SimTime } from '#kernel';
 import { fullLog, getInitialWorld, type Session } from '#session';
 
@@ -53,7 +53,7 @@ const withObjective = (world: World): World => ({
 /** `ownerExcluded` does not notice this change, because the resource has had that weakness all along. */
 function findNarrowedOwners(command: Command, before: World, end: World): GroupOwners | undefined {
   if (command.type !== 'setResourceProperties' || command.possibleOwners === undefined) return undefined;
-  const resource = rows(before, 'resource').find(({ name }) => name === command.resource);
+  const resource = findResourceByName(before, command.resource);
   const name = resource && before.entities.group[resource.group]?.name;
   const [was, is] = [before, end].map((world) => listGroupOwners(world).find(({ group }) => group === name));
   const isLost = (node: string) =>
