@@ -15,8 +15,9 @@ const ROW_ORDER = [
 export interface AddressRow {
   readonly kind: (typeof ROW_ORDER)[number];
   readonly name: string;
-  /** The adapter and its connection name, such as "NIC1 (Public)". Empty for other kinds of row. */
+  /** An adapter's port, such as NIC1, and its connection name. Both are empty for other kinds of row. */
   readonly adapter: string;
+  readonly connection: string;
   readonly address: string;
   readonly mask: string;
   readonly gateway: string;
@@ -28,6 +29,7 @@ export interface AddressRow {
 export const EMPTY_ROW = {
   name: '',
   adapter: '',
+  connection: '',
   address: '',
   mask: '',
   gateway: '',
@@ -38,9 +40,8 @@ export const EMPTY_ROW = {
 /** Returns one row for each subnet, named after the first connection in it. */
 function listNetworks(plan: readonly AddressRow[]): readonly AddressRow[] {
   const networks = new Map<string, AddressRow>();
-  for (const { adapter, address, mask } of plan.filter(({ kind }) => kind === 'adapter')) {
+  for (const { connection: name, address, mask } of plan.filter(({ kind }) => kind === 'adapter')) {
     const subnet = networkAddress(address, mask);
-    const name = adapter.replace(/^\S+ \((.*)\)$/, '$1');
     if (!networks.has(subnet))
       networks.set(subnet, { ...EMPTY_ROW, kind: 'network', name, address: subnet, mask });
   }
@@ -55,8 +56,15 @@ export function completeAddressPlan(plan: readonly AddressRow[]): readonly Addre
 
 function listAdapters(world: World): readonly AddressRow[] {
   return rows(world, 'nic').flatMap(({ node, port, team = [port], name, address, mask, gateway, dns }) => {
-    const adapter = `${team.map((id) => toEnd(id).port).join('+')} (${name})`;
-    const row = { name: world.entities.node[node]?.name ?? '', adapter, address, mask, gateway };
+    const adapter = team.map((id) => toEnd(id).port).join('+');
+    const row = {
+      name: world.entities.node[node]?.name ?? '',
+      adapter,
+      connection: name,
+      address,
+      mask,
+      gateway,
+    };
     return address === '' ? [] : { ...EMPTY_ROW, kind: 'adapter', ...row, dns: dns.join(', ') };
   });
 }

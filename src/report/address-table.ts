@@ -10,7 +10,7 @@ export function renderAddressTable(rows: readonly AddressRow[], translate: Trans
     ['name', 'use', ...VALUES].map(say),
     rows.map((row) => [
       row.isPlanned ? `${row.name} *` : row.name,
-      row.kind === 'adapter' ? row.adapter : say(`kind.${row.kind}`),
+      row.kind === 'adapter' ? `${row.adapter} (${row.connection})` : say(`kind.${row.kind}`),
       ...VALUES.map((column) => row[column]),
     ]),
     'handout-stacked',

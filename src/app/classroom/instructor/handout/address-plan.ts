@@ -28,9 +28,8 @@ class AddressCollector {
   }
 
   #addAdapter({ node, adapter, name, address, mask, gateway, dns }: CommandOf<'configureConnection'>): void {
-    const label = `${adapter.toUpperCase()} (${name})`;
-    const values = { name: node, adapter: label, address, mask, gateway, dns: dns.join(', ') };
-    this.#set('adapter', `${node}/${adapter}`, values);
+    const names = { name: node, adapter: adapter.toUpperCase(), connection: name };
+    this.#set('adapter', `${node}/${adapter}`, { ...names, address, mask, gateway, dns: dns.join(', ') });
   }
 
   #addResource(
