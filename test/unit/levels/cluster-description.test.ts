@@ -3,9 +3,11 @@ import { describeLevelError } from '#content';
 import { createTranslator } from '#courseware/translate';
 import { type ClusterDescription, completeDescription, parseClusterDescription } from '#levels';
 import {
+  deriveDefaults,
   toDraft,
   toWrittenDescription,
   withAddedRow,
+  withField,
   withoutRow,
   withRow,
 } from '../../../src/app/sandbox/describe/draft.ts';
@@ -131,6 +133,46 @@ describe('the form of a description', () => {
       const description = createRandomDescription(seed);
       expect(parse(toWrittenDescription(toDraft(description)))).toEqual(description);
     }
+  });
+
+  it('shows the defaults that the builder derives', () => {
+    for (let seed = 0; seed < 100; seed++) {
+      const description = createRandomDescription(seed);
+      const { subnet, gateway, heartbeat, cluster, nodes, controllers, frontEnds, services } =
+        completeDescription(description);
+      const addresses = (hosts: readonly { address: string }[]) => hosts.map(({ address }) => ({ address }));
+      expect(deriveDefaults(toDraft(description), [])).toMatchObject({
+        subnet,
+        gateway,
+        heartbeat,
+        cluster: { address: cluster.address },
+        nodes: nodes.map(({ address, heartbeatAddress }) => ({ address, heartbeatAddress })),
+        controllers: addresses(controllers),
+        frontEnds: addresses(frontEnds),
+        services: services.map(({ address, preferredOwners }) => ({ address, preferredOwners })),
+      });
+    }
+  });
+
+  it('updates the defaults while other fields are invalid', () => {
+    let draft = withRow(toDraft(parse({ nodes })), 'nodes', { key: 0, name: 'no good', address: '172.' });
+    draft = withAddedRow(withField(draft, 'network.gateway', '172.20.5.1'), 'nodes');
+    draft = withField(withField(draft, 'domain', 'ad.test'), 'generation', 'current');
+    const parsed = parseClusterDescription(toWrittenDescription(draft));
+    expect(deriveDefaults(draft, parsed.ok ? expect.fail() : parsed.error)).toMatchObject({
+      netbiosName: 'AD',
+      cluster: { name: 'FILECLUS', address: '172.20.5.30' },
+      nodes: [21, 22, 23, 24].map((host) => ({ address: `172.20.5.${host}` })),
+    });
+  });
+
+  it('reports a malformed value in German without the English name of its format', () => {
+    const malformed = { network: { subnet: '?', gateway: '?' }, heartbeat: '?', domain: '?', logDrive: '?' };
+    const parsed = parseClusterDescription({ nodes: ['?'], cluster: { account: '?' }, ...malformed });
+    const errors = parsed.ok ? [] : parsed.error;
+    expect(errors).toHaveLength(7);
+    for (const error of errors)
+      expect(describeLevelError(error, createTranslator('de')).message).not.toContain(error.params.format);
   });
 
   it('follows a renamed or removed owner, and continues the numbering', () => {

@@ -34,7 +34,7 @@ import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { readDescription, writeDescription } from '../own-clusters.ts';
 import { templateDescriptions } from '../templates/descriptions.ts';
 import { exportDescription, readDescriptionFile } from './description-file.ts';
-import { type Draft, toDraft, toWrittenDescription } from './draft.ts';
+import { type Draft, deriveDefaults, toDraft, toWrittenDescription } from './draft.ts';
 import { DescriptionFormContext } from './form-context.ts';
 import { FormSections } from './form-sections.tsx';
 import './describe.css';
@@ -76,7 +76,7 @@ function DescribeForm({
   const parsed = useMemo(() => parseClusterDescription(toWrittenDescription(draft)), [draft]);
   const [valid, setValid] = useState(start);
   if (parsed.ok && parsed.value !== valid) setValid(parsed.value);
-  const cluster = useMemo(() => completeDescription(valid), [valid]);
+  const cabling = useMemo(() => toCabling(createHardware(completeDescription(valid))), [valid]);
   const errors = parsed.ok ? [] : parsed.error.filter(({ path }) => path !== typing);
   const update = (next: readonly Draft[], path?: string) => {
     writeSessionValue(draftKey, next.length > 1 ? next.at(-1) : null);
@@ -85,7 +85,7 @@ function DescribeForm({
   };
   const form = {
     draft,
-    cluster,
+    defaults: deriveDefaults(draft, parsed.ok ? [] : parsed.error),
     change: (next: Draft, path?: string) =>
       update([...(path !== undefined && path === typing ? history.slice(0, -1) : history), next], path),
     listErrors: (path: string) =>
@@ -154,7 +154,7 @@ function DescribeForm({
             </Form>
           </DescriptionFormContext>
           <figure className="describe-diagram">
-            <Markup html={drawCabling(toCabling(createHardware(cluster)), translate)} />
+            <Markup html={drawCabling(cabling, translate)} />
             <figcaption>{t(parsed.ok ? 'diagram' : 'diagramOutdated')}</figcaption>
           </figure>
         </div>

@@ -2,7 +2,9 @@
 import {
   type ClusterDescription,
   completeDescription,
+  type DescribedCluster,
   getDefaultServiceName,
+  type LevelError,
   quorumsByGeneration,
 } from '#levels';
 
@@ -69,6 +71,9 @@ export function toDraft(description: ClusterDescription): Draft {
   };
 }
 
+const listOwnerNames = ({ nodes }: Draft, owners: readonly number[] = []): readonly string[] =>
+  owners.flatMap((key) => nodes.find((node) => node.key === key)?.name ?? []);
+
 /** Returns the value that a file with the same entries would have. It still needs to be validated. */
 export function toWrittenDescription(draft: Draft): unknown {
   const is2003 = getGeneration(draft) === '2003';
@@ -79,8 +84,8 @@ export function toWrittenDescription(draft: Draft): unknown {
     if (value) written[key] = inner === undefined ? value : { ...Object(written[key]), [inner]: value };
   }
   const hasHeartbeat = draft.fields.heartbeat !== 'none';
-  const toEntry = ({ key: _, name = '', owners = [], heartbeatAddress, ...others }: Row) => {
-    const names = owners.flatMap((key) => draft.nodes.find((node) => node.key === key)?.name ?? []);
+  const toEntry = ({ key: _, name = '', owners, heartbeatAddress, ...others }: Row) => {
+    const names = listOwnerNames(draft, owners);
     const values = Object.entries({ ...others, ...(hasHeartbeat && { heartbeatAddress }) });
     return {
       name,
@@ -95,6 +100,33 @@ export function toWrittenDescription(draft: Draft): unknown {
     ...(is2003 && draft.frontEnds.length > 0 ? (['frontEnds'] as const) : []),
   ];
   return { ...written, ...Object.fromEntries(lists.map((list) => [list, draft[list].map(toEntry)])) };
+}
+
+/** Derives the values that the empty fields would take. A draft can have errors, and its malformed values are ignored. */
+export function deriveDefaults(draft: Draft, errors: readonly LevelError[]): DescribedCluster {
+  const malformed = new Set(errors.filter(({ code }) => code.startsWith('value.')).map(({ path }) => path));
+  const read = (path: string, text = '') => (malformed.has(path) ? undefined : text.trim() || undefined);
+  const field = (path: FieldPath) => read(path, draft.fields[path]);
+  const toName = (text = '') => text.trim().toUpperCase();
+  const hosts = (list: ListName) =>
+    draft[list].map((row, index) => ({
+      name: toName(row.name),
+      address: read(`${list}[${index}].address`, row.address),
+      heartbeatAddress: read(`${list}[${index}].heartbeatAddress`, row.heartbeatAddress),
+      owners: row.owners?.length ? listOwnerNames(draft, row.owners).map(toName) : undefined,
+    }));
+  const generation = getGeneration(draft);
+  return completeDescription({
+    generation,
+    domain: field('domain'),
+    network: { subnet: field('network.subnet'), gateway: field('network.gateway') },
+    heartbeat: field('heartbeat'),
+    cluster: { address: field('cluster.address') },
+    nodes: hosts('nodes'),
+    services: hosts('services'),
+    controllers: hosts('controllers'),
+    frontEnds: generation === '2003' ? hosts('frontEnds') : [],
+  });
 }
 
 /** A change of generation also replaces the quorum and the default service names that do not fit the new one. */

@@ -5,8 +5,8 @@ import type { Draft } from './draft.ts';
 
 export interface DescriptionForm {
   readonly draft: Draft;
-  /** The latest valid state, which supplies the defaults. */
-  readonly cluster: DescribedCluster;
+  /** The values that the empty fields would take. */
+  readonly defaults: DescribedCluster;
   /** `path` names the field that is being typed in. Its errors wait until the user leaves it. */
   change(draft: Draft, path?: string): void;
   listErrors(path: string): readonly string[];

@@ -11,7 +11,7 @@ const oneOrTwo = ['1', '2'].map((id) => ({ id, label: id }));
 
 export function FormSections() {
   const { t } = useTranslation('describe');
-  const { draft, cluster, change } = useDescriptionForm();
+  const { draft, defaults, change } = useDescriptionForm();
   const generation = getGeneration(draft);
   const hasHeartbeat = draft.fields.heartbeat !== 'none';
   return (
@@ -32,8 +32,8 @@ export function FormSections() {
               label: t(`quorum.${id === 'disk' && generation === 'current' ? 'diskWitness' : id}`),
             }))}
           />
-          <TextField path="cluster.name" placeholder={cluster.cluster.name} />
-          <TextField path="cluster.address" placeholder={cluster.cluster.address} />
+          <TextField path="cluster.name" placeholder={defaults.cluster.name} />
+          <TextField path="cluster.address" placeholder={defaults.cluster.address} />
         </div>
         <HostList
           list="nodes"
@@ -46,10 +46,10 @@ export function FormSections() {
       <Card as="section" className="describe-section">
         <h2>{t('section.network')}</h2>
         <div className="describe-fields" data-wide>
-          <TextField path="domain" placeholder={cluster.domain} />
-          <TextField path="netbiosName" placeholder={cluster.netbiosName} />
-          <TextField path="network.subnet" placeholder={cluster.subnet.text} />
-          <TextField path="network.gateway" placeholder={cluster.gateway} />
+          <TextField path="domain" placeholder={defaults.domain} />
+          <TextField path="netbiosName" placeholder={defaults.netbiosName} />
+          <TextField path="network.subnet" placeholder={defaults.subnet.text} />
+          <TextField path="network.gateway" placeholder={defaults.gateway} />
         </div>
         <CheckboxField
           checked={hasHeartbeat}
@@ -57,7 +57,7 @@ export function FormSections() {
         >
           {t('hasHeartbeat')}
         </CheckboxField>
-        {hasHeartbeat && <TextField path="heartbeat" placeholder={cluster.heartbeat?.text ?? ''} />}
+        {hasHeartbeat && <TextField path="heartbeat" placeholder={defaults.heartbeat?.text ?? ''} />}
         <HostList list="controllers" fields={['name', 'address']} />
       </Card>
       <Card as="section" className="describe-section">
@@ -67,7 +67,7 @@ export function FormSections() {
             <ChoiceField
               key={key}
               path={`redundancy.${key}`}
-              value={cluster.redundancy[key]}
+              value={defaults.redundancy[key]}
               options={oneOrTwo}
             />
           ))}
@@ -77,7 +77,7 @@ export function FormSections() {
         <Card as="section" className="describe-section">
           <h2>{t('section.exchange')}</h2>
           <div className="describe-fields" data-wide>
-            <TextField path="cluster.account" placeholder={cluster.account} />
+            <TextField path="cluster.account" placeholder={defaults.account} />
             <ChoiceField
               path="servicePack"
               value={0}

@@ -27,7 +27,7 @@ export function HostList({
   readonly fields: readonly RowField[];
 }) {
   const { t } = useTranslation('describe');
-  const { draft, cluster, change, listErrors } = useDescriptionForm();
+  const { draft, defaults, change, listErrors } = useDescriptionForm();
   const container = useRef<HTMLDivElement>(null);
   const rows = draft[list];
   const kind = list === 'services' && getGeneration(draft) === 'current' ? 'roles' : list;
@@ -52,7 +52,7 @@ export function HostList({
                 key={field}
                 label={t(`row.${field}`)}
                 value={row[field] ?? ''}
-                placeholder={field === 'name' ? '' : String(Object(cluster[list][index])[field] ?? '')}
+                placeholder={field === 'name' ? '' : String(Object(defaults[list][index])[field] ?? '')}
                 errors={listErrors(`${list}[${index}].${field}`)}
                 onChange={(value) =>
                   change(withRow(draft, list, { ...row, [field]: value }), `${list}[${index}].${field}`)
@@ -90,7 +90,7 @@ const AUTOMATIC = 'automatic';
 
 function Owners({ row, index }: { readonly row: Row; readonly index: number }) {
   const { t } = useTranslation('describe');
-  const { draft, cluster, change, listErrors } = useDescriptionForm();
+  const { draft, defaults, change, listErrors } = useDescriptionForm();
   const [host, ...others] = row.owners ?? [];
   const setOwners = (owners: readonly number[]) => change(withRow(draft, 'services', { ...row, owners }));
   const nameOf = (key: number) => draft.nodes.find((node) => node.key === key)?.name;
@@ -98,7 +98,7 @@ function Owners({ row, index }: { readonly row: Row; readonly index: number }) {
     const known = host === undefined ? draft.nodes.map(({ key }) => key) : [host, ...others];
     setOwners(id === AUTOMATIC ? [] : [...new Set([Number(id), ...known])]);
   };
-  const chosen = host === undefined ? cluster.services[index]?.preferredOwners[0] : undefined;
+  const chosen = host === undefined ? defaults.services[index]?.preferredOwners[0] : undefined;
   return (
     <>
       <SelectField
