@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { getSetupWithSolutionHardware } from '../../../src/app/play/briefing/target-setup.ts';
+import type { ClusterDescription } from '#levels';
+import { createClusterLevel } from '#session';
+import {
+  getSetupWithSolutionHardware,
+  hasPrivateNetwork,
+} from '../../../src/app/play/briefing/target-setup.ts';
 import { layOutTopology, TOPOLOGY_DIMENSIONS } from '../../../src/app/play/briefing/topology-layout.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
@@ -33,6 +38,23 @@ describe('target topology diagram', () => {
     const getNames = (id: string) => layOutTopology(getSetupWithSolutionHardware(levelOf(id))).names;
     expect(getNames('64-power-failure')).toMatchObject({ nodes: ['NODE1', 'NODE2'], arrays: ['ARRAY1'] });
     expect(getNames('67-unfinished-changes').switches).toEqual(['LAN-SW1']);
+  });
+
+  const hosts = (names: string) => [...names].map((name) => ({ name }));
+  it.each<[string, boolean, Partial<ClusterDescription>]>([
+    ['Z', false, {}],
+    ['ZAM', true, {}],
+    ['ZAM', false, { heartbeat: 'none', redundancy: { switches: 2 } }],
+    ['ZAMBYCXD', true, { redundancy: { switches: 2 } }],
+  ])('shows the described nodes %s in order (private network: %s)', (nodes, isPrivate, others) => {
+    const level = createClusterLevel({ nodes: hosts(nodes), controllers: hosts('QP'), ...others }, 'own');
+    const { names } = layOutTopology(getSetupWithSolutionHardware(level));
+    expect(names).toMatchObject({ nodes: [...nodes], servers: ['Q', 'P'] });
+    expect(hasPrivateNetwork(level, names.nodes)).toBe(isPrivate);
+  });
+
+  it('shows the private network that the reference solution connects', () => {
+    expect(hasPrivateNetwork(levelOf('09-from-the-catalogue'), ['NODE1', 'NODE2'])).toBe(true);
   });
 
   it('shows the starting setup if the level has no parts shelf', () => {

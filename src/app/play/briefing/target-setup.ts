@@ -1,21 +1,41 @@
 import type { Command, DeviceSetup, WorldSetup } from '#domain';
 import type { CompiledLevel } from '#levels';
 
+type Level = Pick<CompiledLevel, 'setup' | 'past' | 'reference'>;
+
+const listCommands = ({ past, reference }: Level): readonly Command[] =>
+  [...(past?.steps ?? []), ...reference].map(({ command }) => command);
+
+const listCables = (setup: WorldSetup, commands: readonly Command[]) => [
+  ...setup.cables,
+  ...commands.filter((one) => one.type === 'connectCable'),
+];
+
 /**
  * Returns the level's setup with all the devices and cards that its setup steps and reference solution install,
  * and without the servers and arrays that only draw power.
  */
-export function getSetupWithSolutionHardware({
-  setup,
-  past,
-  reference,
-}: Pick<CompiledLevel, 'setup' | 'past' | 'reference'>): WorldSetup {
-  const commands = [...(past?.steps ?? []), ...reference].map(({ command }) => command);
-  return withoutBystanders(commands.reduce(withPart, setup), commands);
+export function getSetupWithSolutionHardware(level: Level): WorldSetup {
+  const commands = listCommands(level);
+  return withoutBystanders(commands.reduce(withPart, level.setup), commands);
+}
+
+/** Whether two of the nodes end up with a second network. A team of adapters counts as one. */
+export function hasPrivateNetwork(level: Level, nodes: readonly string[]): boolean {
+  const commands = listCommands(level);
+  const ports = listCables(level.setup, commands)
+    .filter(({ cableKind }) => cableKind === 'lan' || cableKind === 'crossover')
+    .flatMap(({ from, to }) => [from, to]);
+  const teamed = commands.flatMap((one) =>
+    one.type === 'teamAdapters' ? one.adapters.slice(1).map((adapter) => `${one.node}/${adapter}`) : [],
+  );
+  const countNetworks = (node: string) =>
+    new Set(ports.filter((port) => port.startsWith(`${node}/`) && !teamed.includes(port))).size;
+  return nodes.filter((node) => countNetworks(node) > 1).length > 1;
 }
 
 function withoutBystanders(setup: WorldSetup, commands: readonly Command[]): WorldSetup {
-  const cables = [...setup.cables, ...commands.filter((one) => one.type === 'connectCable')];
+  const cables = listCables(setup, commands);
   const listDevices = (isPower: boolean) =>
     cables
       .filter(({ cableKind }) => (cableKind === 'power') === isPower)

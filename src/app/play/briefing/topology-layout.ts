@@ -25,8 +25,9 @@ export function layOutTopology(setup: WorldSetup) {
     device.deviceKind === 'server' &&
     (hasStoragePort(device) || isOnLan) &&
     !(setup.frontEnds ?? []).includes(device.name);
-  const servers = ofKind('domainController', 'server').filter((device) => !isNode(device));
-  const nodes = ofKind('server').filter(isNode);
+  const hosts = inListedOrder(setup, ofKind('domainController', 'server'));
+  const servers = hosts.filter((device) => !isNode(device));
+  const nodes = hosts.filter(isNode);
   const computers = [...servers, ...nodes].map(({ name }, index) => ({
     name,
     x: MARGIN + index * (NODE.width + GAP),
@@ -56,8 +57,10 @@ export function layOutTopology(setup: WorldSetup) {
     names: {
       nodes: nodes.map(({ name }) => name),
       servers: servers.map(({ name }) => name),
-      switches: (uplinks.length > 0 ? uplinks : switches).map(({ name }) => name),
-      storageSwitches: ofKind('fcSwitch', 'fcHub').map(({ name }) => name),
+      switches: (uplinks.length > 0 ? uplinks : switches).map(({ name }) => name).sort(),
+      storageSwitches: ofKind('fcSwitch', 'fcHub')
+        .map(({ name }) => name)
+        .sort(),
       arrays: arrays.map(({ name }) => name),
     },
     /** The x coordinate at which each private network link between adjacent nodes starts. */
@@ -69,6 +72,17 @@ export function layOutTopology(setup: WorldSetup) {
       })),
     ),
   };
+}
+
+/** Sorts the computers as the setup lists them, because a rack is filled from the bottom. New ones come last. */
+function inListedOrder({ directory, computers }: WorldSetup, devices: readonly DeviceSetup[]) {
+  const listed = [
+    directory.controller,
+    ...(directory.otherControllers ?? []).map(({ device }) => device),
+    ...computers.map(({ device }) => `dev:${device}`),
+  ];
+  const rank = ({ name }: DeviceSetup) => listed.indexOf(`dev:${name}`) + 1 || listed.length + 1;
+  return devices.toSorted((a, b) => rank(a) - rank(b));
 }
 
 function hasStoragePort(device: DeviceSetup): boolean {

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { countLevelUsers } from './level-users.ts';
-import { getSetupWithSolutionHardware } from './target-setup.ts';
+import { getSetupWithSolutionHardware, hasPrivateNetwork } from './target-setup.ts';
 import { layOutTopology, TOPOLOGY_DIMENSIONS } from './topology-layout.ts';
 import './topology.css';
 
@@ -16,9 +16,10 @@ export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
   const { t } = useTranslation(['briefing', 'common']);
   const plan = layOutTopology(getSetupWithSolutionHardware(level));
   const { width, names } = plan;
+  const hasHeartbeats = hasPrivateNetwork(level, names.nodes);
   const userCount = useMemo(() => countLevelUsers(level), [level]);
   const users = t('briefing:users', { users: formatNumber(userCount) });
-  const description = t('briefing:pictureLabel', {
+  const description = t(hasHeartbeats ? 'briefing:pictureLabel' : 'briefing:pictureLabelPublicOnly', {
     users,
     switches: names.switches.join(', '),
     nodes: names.nodes.join(', '),
@@ -33,7 +34,7 @@ export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
     <figure className="topology">
       <svg viewBox={`0 0 ${width} ${TOPOLOGY_DIMENSIONS.height}`} role="img" aria-label={description}>
         <Users x={width / 2} text={users} />
-        <Lines plan={plan} />
+        <Lines plan={hasHeartbeats ? plan : { ...plan, heartbeats: [] }} />
         <DeviceBox {...SWITCH} x={8} width={width - 16} name={names.switches.join(' · ')} kind="switch" />
         {plan.frame !== null && <ClusterOutline {...plan.frame} name={t('briefing:cluster')} />}
         {plan.frame !== null && names.storageSwitches.length > 0 && (
@@ -60,7 +61,7 @@ export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
       </svg>
       <ul className="topology-legend">
         <li data-kind="lan">{t('briefing:legend.public')}</li>
-        <li data-kind="heartbeat">{t('briefing:legend.private')}</li>
+        {hasHeartbeats && <li data-kind="heartbeat">{t('briefing:legend.private')}</li>}
         {plan.arrays.length > 0 && <li data-kind="storage">{t('briefing:legend.storage')}</li>}
       </ul>
     </figure>
