@@ -15,6 +15,7 @@ import {
   rows,
   sameName,
 } from '#domain/selectors';
+import { getExampleNames } from '../example-names.ts';
 import { withNoEffectNote } from '../programs/switch-table.ts';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
 import { messageLine, outputResponse, systemErrorResponse, systemLine } from '../responses.ts';
@@ -46,12 +47,12 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   const line = read.value;
   const spec = clusterSubcommands[line.object];
   const local = findNodeByName(world, at.node);
-  if (line.options.some(({ word }) => /^(\?|h|help)$/i.test(word))) return help(line.object);
+  if (line.options.some(({ word }) => /^(\?|h|help)$/i.test(word))) return help(world, line.object);
   const options = resolveOptions(line, spec);
   if (!options.ok) return options.error;
   const { uses, main } = options.value;
   const action = spec.actions[main];
-  if (action === undefined) return help(line.object);
+  if (action === undefined) return help(world, line.object);
   if (local === undefined) return systemErrorResponse(5042);
   // Only the password can be changed on several clusters at once (O-22).
   const names = main === 'changePass' ? (line.cluster?.split(',') ?? [null]) : [line.cluster];
@@ -75,9 +76,9 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   );
 };
 
-function help(object: ClusterObjectType): ProgramResponse {
+function help(world: World, object: ClusterObjectType): ProgramResponse {
   const key: PromptMessageKey = `help.${object}`;
-  return outputResponse([messageLine(key)]);
+  return outputResponse([messageLine(key, getExampleNames(world))]);
 }
 
 const LOCAL_HOST = /^(\.|localhost|127\.0\.0\.1)$/i;

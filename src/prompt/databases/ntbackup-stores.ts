@@ -1,5 +1,6 @@
 import type { Command } from '#domain';
 import { sameName, storeBackupTypes } from '#domain/selectors';
+import { getExampleNames } from '../example-names.ts';
 import { fileErrorLine, readSimulatedFile } from '../files/file-access.ts';
 import { resolveWindowsPath } from '../files/paths.ts';
 import { notSimulatedResponse } from '../programs/switch-table.ts';
@@ -30,7 +31,7 @@ export function runStoreBackup(
     .map((line) => selectionPattern.exec(line.trim()));
   const server = items[0]?.[1];
   if (server === undefined || !items.every((item) => sameName(item?.[1] ?? '', server)))
-    return invalid(databaseLine('ntbackup.badSelection'));
+    return invalid(databaseLine('ntbackup.badSelection', getExampleNames(call.world)));
   const switches = parseSwitches(words, [], ['f', 'm', 'p', 't']);
   if (typeof switches === 'string')
     return invalid(databaseLine('tool.badArgument', { word: switches, program: 'ntbackup' }));

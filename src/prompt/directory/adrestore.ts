@@ -2,6 +2,7 @@ import type { World } from '#domain';
 import { listComputerObjects } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { parseAnswer } from '../confirmation.ts';
+import { getExampleNames } from '../example-names.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
@@ -21,11 +22,11 @@ export const listTombstoneNames = (world: World): readonly string[] =>
 
 /** Simulates `adrestore [-r] [filter]`, which lists and reanimates deleted computer objects (O-10, O-122). */
 export const adrestore: Program = (call) => {
-  if (asksForHelp(call)) return outputResponse([systemLine('help.adrestore')]);
+  if (asksForHelp(call)) return outputResponse([systemLine('help.adrestore', getExampleNames(call.world))]);
   const options = call.words.filter(isOption);
   const [filter = '', extra] = call.words.filter((word) => !isOption(word)).map(stripQuotes);
   if (extra !== undefined || options.some((word) => !/^.r$/i.test(word)))
-    return outputResponse([systemLine('help.adrestore')], 87);
+    return outputResponse([systemLine('help.adrestore', getExampleNames(call.world))], 87);
   const error = findDirectoryError(call);
   if (error !== null) return systemErrorResponse(error);
   const text = filter.replaceAll('*', '').toLowerCase();

@@ -28,7 +28,7 @@ const withNewName =
   (call) => {
     const dn = normalizeDn(call.target);
     const name = /^cn=([^,]+),/i.exec(dn)?.[1];
-    if (name === undefined) return rejectSyntax(call.tool);
+    if (name === undefined) return rejectSyntax(call);
     // The engine rejects the name of an existing user or computer, but it has no objects for groups.
     if (findDirectoryObject(call.world, dn)?.type === 'group') return failOn(call, dn, 2224);
     return sameName(dn, toDistinguishedName(call.world, type, name))
@@ -92,7 +92,7 @@ const modifyUser: Change = (call, name) => {
 const modifyGroup: Change = (call, name) => {
   const { world, switches } = call;
   const group = listDomainGroups(world).find((one) => one === name);
-  if (group === undefined || switches.size !== 1) return rejectSyntax('dsmod');
+  if (group === undefined || switches.size !== 1) return rejectSyntax(call);
   const commands: Command[] = [];
   for (const dn of [...switches.values()].flat()) {
     const member = findDirectoryObject(world, dn);

@@ -1,5 +1,6 @@
 import type { Command, World } from '#domain';
 import type { WindowsErrorCode } from '../errors.ts';
+import { getExampleNames } from '../example-names.ts';
 import { notSimulatedResponse } from '../programs/switch-table.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { ProgramCall, ProgramEntry, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
@@ -37,8 +38,12 @@ const isValidByKind = {
 export const readYesNo = ({ switches }: DsCall, name: string): boolean | undefined =>
   switches.get(name)?.every((value) => /^yes$/i.test(value));
 
-export const rejectSyntax = (tool: DsTool): ProgramResponse =>
-  outputResponse([systemLine('ds.badSyntax', { tool }), systemLine(`help.${tool}`)], 87);
+type ToolCall = Pick<DsCall, 'tool' | 'world'>;
+
+const helpLine = ({ tool, world }: ToolCall) => systemLine(`help.${tool}`, getExampleNames(world));
+
+export const rejectSyntax = ({ tool, world }: ToolCall): ProgramResponse =>
+  outputResponse([systemLine('ds.badSyntax', { tool }), helpLine({ tool, world })], 87);
 
 const errorLines = (tool: DsTool, dn: string, code: WindowsErrorCode): readonly PromptOutputItem[] => [
   systemLine('ds.failed', { tool, dn }),
@@ -50,11 +55,11 @@ export const failOn = ({ tool }: DsCall, dn: string, code: WindowsErrorCode): Pr
 
 /** Submits the commands and reports the result for the target. */
 export function directoryChangeResponse(
-  { tool, target: dn }: DsCall,
+  { tool, world, target: dn }: DsCall,
   commands: readonly Command[],
   ...notes: readonly PromptOutputItem[]
 ): ProgramResponse {
-  if (commands.length === 0) return rejectSyntax(tool);
+  if (commands.length === 0) return rejectSyntax({ tool, world });
   return commandResponse({
     commands,
     formatError: (code) => errorLines(tool, dn, code),
@@ -77,7 +82,7 @@ function runAction(
       const name = word.slice(1).toLowerCase();
       if (!Object.hasOwn(action.switches, name) && unsimulatedDsSwitches[tool].includes(name))
         return notSimulatedResponse(tool, word);
-      if (switches.has(name)) return rejectSyntax(tool);
+      if (switches.has(name)) return rejectSyntax({ ...call, tool });
       values = [];
       switches.set(name, values);
     } else values.push(stripQuotes(word));
@@ -86,7 +91,7 @@ function runAction(
     const kind = Object.hasOwn(action.switches, name) ? action.switches[name] : undefined;
     return kind !== undefined && isValidByKind[kind](given);
   });
-  if (!isValid || targets.length !== (tool === 'dsquery' ? 0 : 1)) return rejectSyntax(tool);
+  if (!isValid || targets.length !== (tool === 'dsquery' ? 0 : 1)) return rejectSyntax({ ...call, tool });
   // An asterisk makes the real tool ask for the password.
   if (switches.get('pwd')?.[0] === '*') return notSimulatedResponse(tool, '-pwd *');
   const parsed = { ...call, tool, target: targets[0] ?? '', switches };
@@ -112,13 +117,13 @@ export function defineDsTool(
   };
   return {
     run: (call) => {
-      if (call.words.length === 0 || asksForHelp(call)) return outputResponse([systemLine(`help.${tool}`)]);
+      if (call.words.length === 0 || asksForHelp(call)) return outputResponse([helpLine({ ...call, tool })]);
       const action = findAction(call.words[0]);
       const [type = ''] = call.words;
       if (action === undefined)
         return unsimulatedDsTypes[tool].includes(type.toLowerCase())
           ? notSimulatedResponse(tool, type)
-          : rejectSyntax(tool);
+          : rejectSyntax({ ...call, tool });
       return runAction(call, tool, action, call.words.slice('run' in actions ? 0 : 1));
     },
     summary: `prompt-system:summary.${tool}`,

@@ -14,7 +14,7 @@ const query = (type: LdapObjectType): DsAction => ({
   run: ({ world, switches }) => {
     const [pattern = '*'] = switches.get('name') ?? [];
     const [format = 'dn'] = switches.get('o') ?? [];
-    if (!/^r?dn$/i.test(format)) return rejectSyntax('dsquery');
+    if (!/^r?dn$/i.test(format)) return rejectSyntax({ tool: 'dsquery', world });
     return printQuoted(
       listLdapObjects(world)
         .filter((object) => object.type === type && createWildcardTest(pattern)(object.name))
@@ -26,7 +26,7 @@ const query = (type: LdapObjectType): DsAction => ({
 
 function listMembers(call: DsCall): ProgramResponse {
   const { world, target } = call;
-  if (!call.switches.has('members')) return rejectSyntax('dsget');
+  if (!call.switches.has('members')) return rejectSyntax(call);
   const object = findDirectoryObject(world, target);
   const group = listDomainGroups(world).find((name) => name === object?.name);
   if (group === undefined) return failOn(call, target, 8240);

@@ -1,4 +1,5 @@
 import { findAccountByName, listComputerObjects, listPrincipalNames } from '#domain/selectors';
+import { getExampleNames } from '../example-names.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramEntry } from '../prompt-types.ts';
 import {
@@ -20,11 +21,12 @@ const actions = new Map([
 /** Simulates `setspn [-L] computer` and `setspn {-A | -D} name computer` (O-121). */
 const run: Program = (call) => {
   const words = call.words.map(stripQuotes);
-  if (words.length === 0 || asksForHelp(call)) return outputResponse([systemLine('help.setspn')]);
+  if (words.length === 0 || asksForHelp(call))
+    return outputResponse([systemLine('help.setspn', getExampleNames(call.world))]);
   const option = /^[/-]/.test(words[0] ?? '') ? words.shift()?.slice(1).toLowerCase() : 'l';
   const action = actions.get(option as 'a' | 'd');
   if (words.length !== (action === undefined ? 1 : 2) || (action === undefined && option !== 'l'))
-    return outputResponse([systemLine('help.setspn')], 87);
+    return outputResponse([systemLine('help.setspn', getExampleNames(call.world))], 87);
   const error = findDirectoryError(call);
   if (error !== null) return systemErrorResponse(error);
   const [principalName = '', account = principalName] = words;

@@ -1,3 +1,5 @@
+import type { World } from '#domain';
+import { adaptExample } from '../example-names.ts';
 import type { PromptOutputItem, PromptTranslator } from '../prompt-types.ts';
 import { blankLine, messageLine, preformatted, rawLine } from '../responses.ts';
 import type { PowerShellMessages } from '../text-keys.ts';
@@ -27,7 +29,11 @@ function formatSyntax({ name, type, isPositional, isRequired, choices }: Paramet
   return isRequired ? syntax : `[${syntax}]`;
 }
 
-export function describeCmdlet(cmdlet: CmdletSpec, reader: PromptTranslator, onlyExamples = false): Output {
+export function describeCmdlet(
+  cmdlet: CmdletSpec,
+  { world, reader }: { readonly world: World; readonly reader: PromptTranslator },
+  onlyExamples = false,
+): Output {
   const { name, aliases = [], inputs = [], output } = cmdlet;
   const parameters = listParameters(cmdlet);
   const properties = output === undefined ? [] : listPropertyNames(output);
@@ -46,7 +52,10 @@ export function describeCmdlet(cmdlet: CmdletSpec, reader: PromptTranslator, onl
     ...formatSection('name', [[name, ...aliases].join(', ')]),
     ...formatSection('synopsis', [reader.text(`powershell:synopsis.${name}`, {})]),
     ...(onlyExamples ? [] : details),
-    ...formatSection('examples', cmdlet.examples),
+    ...formatSection(
+      'examples',
+      cmdlet.examples.map((example) => adaptExample(example, world)),
+    ),
   ];
 }
 

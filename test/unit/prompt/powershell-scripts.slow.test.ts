@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { initialShellState, planCommandLine, powerShell } from '#prompt';
+import { adaptExample } from '../../../src/prompt/example-names.ts';
 import { cmdlets } from '../../../src/prompt/powershell/cmdlets/registry.ts';
 import { openPowerShell } from './powershell-support.ts';
 import { commandsForLine } from './support.ts';
@@ -65,7 +66,7 @@ test('the help examples bind, and can be completed and entered at any length', (
   const { type, world } = openPowerShell();
   for (const { name, examples } of cmdlets)
     for (const example of examples) {
-      expect(type(`Get-Help ${name}`)).toContain(example);
+      expect(type(`Get-Help ${name}`)).toContain(adaptExample(example, world()));
       expect(example).toContain(name);
       expect(openPowerShell().type(example), example).not.toMatch(
         /not simulated|Nothing was run|Specify (a|only|exactly)/,

@@ -43,7 +43,7 @@ export const quorumCmdlets: readonly CmdletSpec[] = [
     ],
     omittedParameters: ['DiskOnly', 'Endpoint', 'Credential', 'UseManagedIdentity'],
     examples: [
-      'Set-ClusterQuorum -FileShareWitness \\\\DC\\witness',
+      'Set-ClusterQuorum -FileShareWitness \\\\DC1\\witness',
       'Set-ClusterQuorum -DiskWitness "Cluster Disk 1"',
       'Set-ClusterQuorum -CloudWitness -AccountName corpwitness -AccessKey Key-One',
     ],

@@ -24,11 +24,11 @@ import { serviceCmdlets } from './service-cmdlets.ts';
 import { storageCmdlets } from './storage-cmdlets.ts';
 import { summaryCmdlets } from './summary-cmdlets.ts';
 
-function getHelp({ args, reader }: CmdletCall): PipelineData {
+function getHelp({ args, reader, world }: CmdletCall): PipelineData {
   const [name] = args.Name ?? [];
   if (name === undefined) return { text: describeShell(cmdlets, reader) };
   const cmdlet = findCmdlet(name);
-  if (cmdlet !== undefined) return { text: describeCmdlet(cmdlet, reader, 'Examples' in args) };
+  if (cmdlet !== undefined) return { text: describeCmdlet(cmdlet, { world, reader }, 'Examples' in args) };
   const matches = cmdlets.filter((each) => isLike(each.name, `*${name}*`));
   if (matches.length === 0) throw createError('noHelp', { name });
   return { text: listSynopses(matches, reader) };

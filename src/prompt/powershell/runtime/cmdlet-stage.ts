@@ -100,11 +100,10 @@ export function createCmdletStage(
   given: readonly Argument[],
   hasInput: boolean,
 ): Stage {
-  const { reader } = context.runtime.context;
   if (given.some(({ name }) => name === '?'))
     return {
       process: () => [],
-      end: () => context.out({ kind: 'text', output: describeCmdlet(cmdlet, reader) }),
+      end: () => context.out({ kind: 'text', output: describeCmdlet(cmdlet, context.runtime.context) }),
     };
   // An object can have been renamed since it was stored.
   const refresh = (value: Value) =>
