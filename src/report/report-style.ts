@@ -25,7 +25,7 @@ figure { margin: 0.6em 0 0; }
 .runbook h3 { margin: 0; }
 pre { margin: 0.3em 0; padding: 0.4em 0.6em; border: 1px solid #777; font-size: 0.92em; white-space: normal; }
 code { display: block; padding-inline-start: 2ch; font-family: ui-monospace, Consolas, monospace; text-indent: -2ch; white-space: pre-wrap; overflow-wrap: anywhere; }
-dl { display: grid; grid-template-columns: 9em 1fr; gap: 0.15em 0.8em; margin: 0.3em 0 0; }
+dl { display: grid; grid-template-columns: 9em minmax(0, 1fr); gap: 0.15em 0.8em; margin: 0.3em 0 0; }
 dt { font-weight: 600; }
 dd { margin: 0; }
 @media screen and (max-width: 40rem) {

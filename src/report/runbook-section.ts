@@ -7,11 +7,10 @@ import {
   getFaultEndMessageParams,
 } from '#content';
 import type { CommandType, DomainEvent } from '#domain';
-import type { Interruption, Runbook, RunbookEntry, RunbookStep } from '#session';
+import { MINUTE_MS } from '#kernel';
+import type { CommandLines, Interruption, Runbook, RunbookEntry, RunbookStep } from '#session';
 import { type Html, html } from './html.ts';
 import type { Wording } from './wording.ts';
-
-const USER_MINUTE = 60_000;
 
 /** The steps whose result is a state that no event reports. */
 const expectedStates: Partial<Record<CommandType, string>> = {
@@ -33,16 +32,17 @@ function describeInterruption(
   return translate(`report:runbook.${isOngoing ? 'ongoing' : 'interruption'}`, {
     who,
     duration: formatDuration(durationMs),
-    minutes: formatNumber(one.userMs / USER_MINUTE),
+    minutes: formatNumber(one.userMs / MINUTE_MS),
   });
 }
 
-function renderDirections({ command, lines, place, server }: RunbookStep, { translate }: Wording): Html {
-  const say = (key: string, values = {}) => translate(`report:runbook.${key}`, values);
-  if (lines !== null)
-    return html`<p>${say(lines.shell, { node: lines.node })}</p><pre>${lines.lines.map((line) => html`<code>${line}</code>\n`)}</pre>`;
+const renderLines = ({ shell, node, lines }: CommandLines, { translate }: Wording): Html =>
+  html`<p>${translate(`report:runbook.${shell}`, { node })}</p><pre>${lines.map((line) => html`<code>${line}</code>\n`)}</pre>`;
+
+function renderPlace({ command, place, server }: RunbookStep, { translate }: Wording): Html {
+  const key = place === 'console' && server === '' ? 'anyServer' : place;
   const path = describeCommandPlace(command, translate);
-  return html`<p>${say(`place.${place === 'console' && server === '' ? 'anyServer' : place}`, { path, server })}</p>`;
+  return html`<p>${translate(`report:runbook.place.${key}`, { path, server })}</p>`;
 }
 
 function renderEntry(entry: RunbookEntry, { events, startsAt }: Runbook, wording: Wording): Html {
@@ -50,17 +50,17 @@ function renderEntry(entry: RunbookEntry, { events, startsAt }: Runbook, wording
   const say = (key: string, values = {}) => translate(`report:runbook.${key}`, values);
   const describe = (event: DomainEvent) =>
     describeDomainEvent(event, translate, getFaultEndMessageParams(event, events, translate));
-  const fact = (key: string, values: readonly string[]) =>
+  const fact = (key: string, values: readonly string[], lines: CommandLines | null = null) =>
     values.length > 0 &&
-    html`<dt>${say(key)}</dt><dd>${values.map((value) => html`<div>${value}</div>`)}</dd>`;
+    html`<dt>${say(key)}</dt><dd>${values.map((value) => html`<div>${value}</div>`)}${lines && renderLines(lines, wording)}</dd>`;
   const interruptions = entry.interruptions.map((one) => describeInterruption(one, wording));
   const results = entry.results.map(describe);
   const time = html`<small>${say('time', { time: formatDuration(entry.at - startsAt) })}</small>`;
   const affected = fact('interrupted', interruptions.length > 0 ? interruptions : [say('nobody')]);
   if (entry.kind === 'event')
     return html`<li class="event"><h3>${say('event', { event: describe(entry.event) })}</h3>${time}<dl>${fact('outcome', results)}${affected}</dl></li>`;
-  return html`<li><h3>${say('step', { number: entry.number, step: describeCommand(entry.command, translate) })}</h3>${time}${renderDirections(entry, wording)}
-<dl>${fact('check', results.length > 0 ? results : [say(expectedStates[entry.command.type] ?? 'noError', entry.command)])}${affected}</dl></li>`;
+  return html`<li><h3>${say('step', { number: entry.number, step: describeCommand(entry.command, translate) })}</h3>${time}${entry.lines ? renderLines(entry.lines, wording) : renderPlace(entry, wording)}
+<dl>${fact('check', results.length > 0 ? results : [say(expectedStates[entry.command.type] ?? 'noError', entry.command)], entry.checkLines)}${affected}</dl></li>`;
 }
 
 export function renderRunbook(runbook: Runbook, wording: Wording): Html {
@@ -77,7 +77,7 @@ export function renderRunbook(runbook: Runbook, wording: Wording): Html {
     (one) => html`<li>${describeWeakness(one, translate)}. ${describeWeaknessFix(one, translate)}</li>`,
   );
   return html`<p>${notes.filter(Boolean).join(' ')}</p>
-<p><strong>${say('total', { minutes: formatNumber(lostUserMs / USER_MINUTE) })}</strong></p>
+<p><strong>${say('total', { minutes: formatNumber(lostUserMs / MINUTE_MS) })}</strong></p>
 <ol class="runbook">${entries.map((entry) => renderEntry(entry, runbook, wording))}</ol>
 ${left.length > 0 && html`<h3>${say('left')}</h3><ul>${left}</ul>`}`;
 }

@@ -20,6 +20,7 @@ import { hours } from '#kernel';
 import { listAcceptedEntries } from './counterfactual/replay-without.ts';
 import type { CommandPlace } from './guides/guide.ts';
 import { getUsualPlace } from './guides/guides.ts';
+import { findCheckLines } from './guides/lines/check-lines.ts';
 import { type CommandLines, findCommandLines } from './guides/lines/command-lines.ts';
 import { findCommandDevice } from './guides/targets.ts';
 import { isAtRest } from './help/rest.ts';
@@ -51,6 +52,8 @@ export interface RunbookStep extends Effects {
   /** Its passwords and keys are replaced with placeholders. */
   readonly command: Command;
   readonly lines: CommandLines | null;
+  /** The read-only lines that show its results. */
+  readonly checkLines: CommandLines | null;
   /** Where it is done if it has no lines, and on which server or device, if that matters. */
   readonly place: 'console' | 'rack' | 'device' | 'request';
   readonly server: string;
@@ -116,13 +119,21 @@ function getPlace(command: Command): RunbookStep['place'] | null {
 const toKey = (cause: Cause): string =>
   cause.kind === 'command' ? `${cause.seq}` : cause.kind === 'fault' ? cause.fault : '';
 
-/** Lists the accepted steps and the faults in the order in which they happened. `key` identifies each as a cause. */
+interface Happening {
+  /** Identifies it as a cause. */
+  readonly key: string;
+  readonly entry: RunbookEntry;
+  /** The state just before a step. */
+  readonly before?: World;
+}
+
+/** Lists the accepted steps and the faults in the order in which they happened. */
 function listHappenings(session: Session, events: readonly DomainEvent[]) {
   const accepted = listAcceptedEntries(session);
   const log = session.log();
   let checkpoint = { world: getWorldAtLogStart(session), logLength: 0 };
   let number = 0;
-  return events.flatMap((event): readonly { key: string; entry: RunbookEntry }[] => {
+  return events.flatMap((event): readonly Happening[] => {
     const effects = { at: event.at, results: [], interruptions: [] };
     const fault = faultIdStartedBy(event);
     const isRepair =
@@ -142,7 +153,17 @@ function listHappenings(session: Session, events: readonly DomainEvent[]) {
     return [
       {
         key: `${own.seq}`,
-        entry: { kind: 'step', number: ++number, command, lines, place, server, ...effects },
+        entry: {
+          kind: 'step',
+          number: ++number,
+          command,
+          lines,
+          checkLines: null,
+          place,
+          server,
+          ...effects,
+        },
+        before: checkpoint.world,
       },
     ];
   });
@@ -173,6 +194,15 @@ function sumInterruptions(
   });
 }
 
+/** Selects the last event of each object. The link lights of a server that stops must not crowd out its state. */
+function selectResults(events: readonly DomainEvent[]): readonly DomainEvent[] {
+  const last = events.filter(
+    (event) => event === events.findLast(({ subject }) => subject === event.subject),
+  );
+  const others = last.filter(({ type }) => !type.startsWith('link.'));
+  return (last.length > MAX_RESULTS && others.length > 0 ? others : last).slice(-MAX_RESULTS);
+}
+
 /** Advances until the last step has finished. */
 export function finishWork(target: ScriptTarget): World {
   simulateUntil(target, target.world().now + MAX_FINISH_MS, () => isAtRest(target.world(), 'work'));
@@ -191,7 +221,7 @@ export function createRunbook(session: Session): Runbook {
     happenings.findLast(({ key, entry }) => key === toKey(cause) && entry.at <= at) ??
     happenings.findLast(({ entry }) => entry.at <= at) ??
     happenings[0];
-  const entries = happenings.map((happening): RunbookEntry => {
+  const entries = happenings.map((happening, index): RunbookEntry => {
     const caused = events.filter(
       (event) =>
         toKey(event.cause) === happening.key &&
@@ -199,14 +229,15 @@ export function createRunbook(session: Session): Runbook {
         !NO_RESULT.test(event.type) &&
         findOwner(event.cause, event.at) === happening,
     );
-    const results = caused.filter(
-      (event) => event === caused.findLast(({ subject }) => subject === event.subject),
-    );
+    const results = selectResults(caused);
     const interruptions = sumInterruptions(
       world,
       (cause, at) => at >= start.now && findOwner(cause, at) === happening,
     );
-    return { ...happening.entry, results: results.slice(-MAX_RESULTS), interruptions };
+    const entry = { ...happening.entry, results, interruptions };
+    if (entry.kind === 'event') return entry;
+    const after = happenings.slice(index + 1).find(({ before }) => before)?.before ?? world;
+    return { ...entry, checkLines: findCheckLines(after, entry.command, results) };
   });
   const typed = entries.flatMap((entry) => (entry.kind === 'step' && entry.lines?.lines) || []).join('\n');
   return {

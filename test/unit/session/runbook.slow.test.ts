@@ -20,6 +20,8 @@ import {
   type Session,
   TRIAL_LIMIT_MS,
 } from '#session';
+import { getWorldAtLogStart } from '../../../src/session/initial-world.ts';
+import { replayFromCheckpoint } from '../../../src/session/timeline.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { expectSameConfiguration, typeLines } from '../../support/typed-lines.ts';
 
@@ -45,6 +47,31 @@ function rehearse(session: Session, commands: readonly Command[]): Session {
     session.advanceTo(ms(now(session) + minutes(12)));
   }
   return session;
+}
+
+/** Types each line that checks a step just before the next step. It must succeed and change nothing. */
+function expectChecksToRun(session: Session, { entries }: Runbook): void {
+  const steps = entries.filter((entry) => entry.kind === 'step');
+  const log = session.log();
+  let checkpoint = { world: getWorldAtLogStart(session), logLength: 0 };
+  let position = -1;
+  const worlds = steps.map((step) => {
+    position = log.findIndex(
+      ({ at, command }, index) => index > position && at === step.at && command.type === step.command.type,
+    );
+    const world = replayFromCheckpoint(checkpoint, log.slice(0, position), ms(step.at));
+    checkpoint = { world, logLength: position };
+    return world;
+  });
+  for (const [index, { checkLines }] of steps.entries()) {
+    if (checkLines === null) continue;
+    const world = worlds[index + 1] ?? session.frame().world;
+    for (const line of checkLines.lines) {
+      const typed = typeLines(world, { ...checkLines, lines: [line] });
+      expect.soft(typed.exitCode, typed.transcript).toBe(0);
+      expect(typed.world.events).toHaveLength(world.events.length);
+    }
+  }
 }
 
 function test(description: ClusterDescription) {
@@ -92,6 +119,31 @@ describe('a runbook', () => {
       typed = expectSameConfiguration(world, world);
     }
     expectSameConfiguration(session.frame().world, typed);
+  });
+
+  it.each<[NonNullable<ClusterDescription['generation']>, readonly string[]]>([
+    [
+      '2003',
+      [`cluster group ${MAIL} /status`, `cluster node ${A} /status`, 'cluster res "Cluster Name" /status'],
+    ],
+    ['current', [`Get-ClusterGroup ${MAIL}`, `Get-ClusterNode ${A}`, "Get-ClusterResource 'Cluster Name'"]],
+  ])('has a line that shows each result on a %s cluster', (generation, [group, node, resource]) => {
+    const session = start({ ...london, generation });
+    for (const [command, line, state] of [
+      [{ type: 'moveGroup', group: MAIL, to: C }, group, /online/i],
+      [{ type: 'pauseNode', node: A }, node, /paused/i],
+      [{ type: 'shutDownComputer', node: A }, node, /down/i],
+      [{ type: 'offlineResource', resource: 'Cluster Name' }, resource, /offline/i],
+    ] as const) {
+      const runbook = createRunbook(rehearse(session, [command]));
+      const step = runbook.entries.at(-1);
+      const checkLines = (step?.kind === 'step' && step.checkLines) || expect.fail(command.type);
+      expect(checkLines.lines).toContain(line);
+      expect(typeLines(session.frame().world, checkLines).transcript).toMatch(state);
+      expect(render({ title: '', runbook })).toContain(
+        `<code>${checkLines.lines[0]}</code>\n`.replace(/["']/g, (one) => `&#${one.charCodeAt(0)};`),
+      );
+    }
   });
 
   it('leaves out rejected and undone steps, and shows a fault as an event with the failure test’s downtime', () => {
@@ -168,6 +220,7 @@ describe('a runbook', () => {
         session.report().lostUserMs,
         session.report().lostUserMs,
       ]);
+      expectChecksToRun(session, runbook);
       for (const language of ['en', 'de'] as const)
         expect(
           render({ title: id, runbook }, language).match(

@@ -12,7 +12,7 @@ const subcommands = {
   network: 'network',
 };
 
-function select(object: ClusterObjectRef): Line {
+export function select(object: ClusterObjectRef): Line {
   if (object.kind === 'cluster') return 'cluster';
   return object.kind === 'netInterface'
     ? clusterExe`cluster netint /node:${object.node} /net:${object.network}`

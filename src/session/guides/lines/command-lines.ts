@@ -21,6 +21,9 @@ export interface CommandLines {
   readonly lines: readonly string[];
 }
 
+export const getShell = (world: World): CommandLines['shell'] =>
+  getGenerationRules(world).shell === 'powershell' ? 'powershell' : 'cmd';
+
 type Formatter<Context = void> = (command: Command, world: World, context: Context) => Lines;
 
 /** Gives the functions of some tables the tool or the quoting with which they write their lines. */
@@ -51,7 +54,7 @@ export const formattersByShell: Readonly<Record<CommandLines['shell'], ReadonlyM
  * the command. Returns null if the lines could do only a part of the command, or if it changes no property.
  */
 export function findCommandLines(world: World, command: Command): CommandLines | null {
-  const shell = getGenerationRules(world).shell === 'powershell' ? 'powershell' : 'cmd';
+  const shell = getShell(world);
   const all = formattersByShell[shell].get(command.type)?.(command, world) ?? NO_LINES;
   const lines = all.filter((line) => typeof line === 'string');
   if (all.includes(null) || lines.length === 0) return null;
