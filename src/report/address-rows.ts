@@ -1,5 +1,11 @@
 import type { World } from '#domain';
-import { getGenerationRules, networkAddress, rows } from '#domain/selectors';
+import {
+  getControllerName,
+  getGenerationRules,
+  listDomainControllers,
+  networkAddress,
+  rows,
+} from '#domain/selectors';
 import { toEnd } from './cabling.ts';
 
 const ROW_ORDER = [
@@ -95,13 +101,12 @@ function listVirtualAddresses(world: World): readonly AddressRow[] {
 
 /** Returns the addresses that a world's computers and clusters use. */
 export function readAddressPlan(world: World): readonly AddressRow[] {
-  const { controller, controllerAddress, otherControllers = [], domain } = world.directory;
-  const controllers = [{ device: controller, address: controllerAddress }, ...otherControllers].map(
-    ({ device, address }): AddressRow => ({
+  const controllers = listDomainControllers(world).map(
+    (controller): AddressRow => ({
       ...EMPTY_ROW,
       kind: 'controller',
-      name: `${world.entities.device[device]?.name} (${domain})`,
-      address,
+      name: `${getControllerName(world, controller)} (${world.directory.domain})`,
+      address: controller.address,
     }),
   );
   const { nlb } = world;

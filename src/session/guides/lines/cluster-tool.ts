@@ -4,6 +4,9 @@ import type { Line, Lines } from './line.ts';
 /** A property and its new value. Null restores the default. */
 export type Assignment = readonly [name: string, value: string | number | readonly string[] | null];
 
+/** The value with which a numeric property means "none" or "use the default". */
+export const MAX_DWORD = 4_294_967_295;
+
 /** The items that a list has before and after a change. */
 export interface ListChange {
   readonly before: readonly string[];
@@ -31,10 +34,11 @@ export interface ClusterTool {
 export const subtract = (list: readonly string[], other: readonly string[]): readonly string[] =>
   list.filter((item) => !other.includes(item));
 
+export const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
 /** Returns the assignment, unless the command leaves the property out or the object already has the value. */
 export const ifChanged = (
   name: string,
   value: Assignment[1] | undefined,
   current?: Assignment[1],
-): readonly Assignment[] =>
-  value === undefined || JSON.stringify(value) === JSON.stringify(current) ? [] : [[name, value]];
+): readonly Assignment[] => (value === undefined || isSame(value, current) ? [] : [[name, value]]);

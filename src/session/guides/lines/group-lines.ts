@@ -1,10 +1,9 @@
 // The lines for the properties of groups, networks and resource types, in either tool.
 import type { CommandOf, FailbackPolicy, NodeId, World } from '#domain';
 import { findGroupByName, findNetworkByName, findResourceTypeByName } from '#domain/selectors';
-import { type Assignment, type ClusterTool, ifChanged } from './cluster-tool.ts';
+import { type Assignment, type ClusterTool, ifChanged, MAX_DWORD } from './cluster-tool.ts';
 import { type Lines, type LineTable, NO_LINES } from './line.ts';
 
-const NO_HOUR = 4_294_967_295;
 const networkRoles = { disabled: 0, internal: 1, client: 2, all: 3 };
 
 export const listNodeNames = (world: World, ids: readonly NodeId[]): readonly string[] =>
@@ -13,7 +12,7 @@ export const listNodeNames = (world: World, ids: readonly NodeId[]): readonly st
 /** The window is set before failback is allowed, and cleared after it is prevented, so that no group moves early. */
 function listFailbackChanges(after: FailbackPolicy, before: FailbackPolicy): readonly Assignment[] {
   const getHour = (policy: FailbackPolicy, end: 'from' | 'to') =>
-    policy.kind === 'window' ? policy[end] : NO_HOUR;
+    policy.kind === 'window' ? policy[end] : MAX_DWORD;
   const type = ifChanged(
     'AutoFailbackType',
     Number(after.kind !== 'prevent'),

@@ -10,11 +10,9 @@ import {
   listParameters,
   restartActionCodes,
 } from '#domain/selectors';
-import { type Assignment, type ClusterTool, ifChanged, subtract } from './cluster-tool.ts';
+import { type Assignment, type ClusterTool, ifChanged, MAX_DWORD, subtract } from './cluster-tool.ts';
 import { createGroup, listNodeNames, setGroupProperties } from './group-lines.ts';
 import { type Lines, type LineTable, NO_LINES } from './line.ts';
-
-const MAX_DWORD = 4_294_967_295;
 
 type NewResource = Omit<CommandOf<'createResource'>, 'type'>;
 

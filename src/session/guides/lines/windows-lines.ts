@@ -2,9 +2,8 @@
 import type { CommandOf, World } from '#domain';
 import { mountPath, rows, targetIqn, volumeAccessPath } from '#domain/selectors';
 import { findConnection } from '../targets.ts';
+import { isSame } from './cluster-tool.ts';
 import { join, type Lines, type LineTable, NO_LINES, type Tag } from './line.ts';
-
-const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /** Each `netsh` line changes one group of settings, so a group that is already correct gets none. */
 function configureConnection(command: CommandOf<'configureConnection'>, world: World, line: Tag): Lines {
