@@ -46,8 +46,15 @@ function renderCommandLine(): string {
   return renderHelp(createRootCliCommand({ output, exitCode: 0 }), []);
 }
 
+/** In the game, the examples have the names of the cluster at hand. */
+const sampleNames = {
+  cluster: 'CLUSTER1',
+  clusterDn: 'CN=CLUSTER1,CN=Computers,DC=corp,DC=example',
+  service: 'EVS1',
+};
+
 function renderPrograms(): string {
-  const translate = (key: string) => translateEnglish(key, {});
+  const translate = (key: string) => translateEnglish(key, sampleNames);
   const sections = listProgramDescriptions((key) => translate(key) !== key).map(
     ({ names, summary, syntax }) =>
       joinBlocks(
