@@ -1,6 +1,5 @@
 import { formatPortLabel } from '#content';
 import type { World } from '#domain';
-import { MINUTE_MS } from '#kernel';
 import { findRemedy, sortTrials, TRIAL_LIMIT_MS, type Trial } from '#session';
 import { type Html, html, table } from './html.ts';
 import { countTrials, describeResult, formatPart } from './trial-text.ts';
@@ -24,7 +23,7 @@ export function renderFailures(world: World, trials: readonly Trial[], wording: 
       ];
     });
   const harmless = trials.filter(({ outages }) => outages.length === 0).map(nameOf);
-  return html`<p>${say('lead', { minutes: TRIAL_LIMIT_MS / MINUTE_MS })} <strong>${translate('failure-test:summary', countTrials(trials))}.</strong></p>
+  return html`<p>${say('lead', { minutes: TRIAL_LIMIT_MS / 60_000 })} <strong>${translate('failure-test:summary', countTrials(trials))}.</strong></p>
 ${rows.length > 0 && table([translate('failure-test:column.failure', {}), translate('failure-test:column.result', {}), say('remedyColumn')], rows, 'failures')}
 ${harmless.length > 0 && html`<h3>${say('harmless')}</h3><ul class="columns">${harmless.map((name) => html`<li>${name}</li>`)}</ul>`}`;
 }

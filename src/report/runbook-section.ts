@@ -7,10 +7,11 @@ import {
   getFaultEndMessageParams,
 } from '#content';
 import type { CommandType, DomainEvent } from '#domain';
-import { MINUTE_MS } from '#kernel';
 import type { CommandLines, Interruption, Runbook, RunbookEntry, RunbookStep } from '#session';
 import { type Html, html } from './html.ts';
 import type { Wording } from './wording.ts';
+
+const USER_MINUTE = 60_000;
 
 /** The steps whose result is a state that no event reports. */
 const expectedStates: Partial<Record<CommandType, string>> = {
@@ -32,7 +33,7 @@ function describeInterruption(
   return translate(`report:runbook.${isOngoing ? 'ongoing' : 'interruption'}`, {
     who,
     duration: formatDuration(durationMs),
-    minutes: formatNumber(one.userMs / MINUTE_MS),
+    minutes: formatNumber(one.userMs / USER_MINUTE),
   });
 }
 
@@ -77,7 +78,7 @@ export function renderRunbook(runbook: Runbook, wording: Wording): Html {
     (one) => html`<li>${describeWeakness(one, translate)}. ${describeWeaknessFix(one, translate)}</li>`,
   );
   return html`<p>${notes.filter(Boolean).join(' ')}</p>
-<p><strong>${say('total', { minutes: formatNumber(lostUserMs / MINUTE_MS) })}</strong></p>
+<p><strong>${say('total', { minutes: formatNumber(lostUserMs / USER_MINUTE) })}</strong></p>
 <ol class="runbook">${entries.map((entry) => renderEntry(entry, runbook, wording))}</ol>
 ${left.length > 0 && html`<h3>${say('left')}</h3><ul>${left}</ul>`}`;
 }

@@ -1,7 +1,6 @@
 import { capitalize, formatPortLabel } from '#content';
 import type { PortId, World } from '#domain';
 import { findServiceByName } from '#domain/selectors';
-import { MINUTE_MS } from '#kernel';
 import type { FailedPart, Trial } from '#session';
 import type { Wording } from './wording.ts';
 
@@ -76,7 +75,7 @@ function summarizeOutages(
       : t('failure-test:result.users', { servers, count, users: formatNumber(count) });
   const duration = formatDuration(Math.max(...outages.map(({ durationMs }) => durationMs)));
   const lostUserMs = outages.reduce((sum, outage) => sum + outage.lostUserMs, 0);
-  return { who, duration, loss: formatNumber(Math.round(lostUserMs / MINUTE_MS)) };
+  return { who, duration, loss: formatNumber(Math.round(lostUserMs / 60_000)) };
 }
 
 /** States whether service returned, and who lost it for how long. */
