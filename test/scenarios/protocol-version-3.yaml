@@ -53,7 +53,11 @@ cases:
     cites: [CM-6]
     given: *plain
     steps:
-      - refused: { step: { run: "Remove-ClusterResource R3 -Force" }, code: 5019 }
+      - refused: { step: { run: "Remove-ClusterResource R1 -Force" }, code: 5001 }
+      - expect: { group: G1, state: Online }
+      # The cmdlet takes a resource offline before it asks the cluster to delete it.
+      - run: { line: "Remove-ClusterResource R3 -Force; @(Get-ClusterResource R?).Count", prints: "2" }
+      - run: { line: "Remove-ClusterResource R1, R2 -Force; @(Get-ClusterResource R?).Count", prints: "0" }
 
   - id: CM-7-v3-deleting-a-core-resource
     cites: [CM-7]

@@ -1,13 +1,14 @@
-import type { Command, World } from '#domain';
+import { type Command, type Resource, validateCommand, type World } from '#domain';
 import {
   builtInResourceTypeNames,
   findResourceByName,
   findResourceTypeByName,
   resourceState,
+  rows,
 } from '#domain/selectors';
 import { requireValue } from '../binding.ts';
 import type { Change, CmdletCall, CmdletSpec, Operation, ParameterSpec } from '../cmdlet-spec.ts';
-import { createError, notSimulated } from '../messages.ts';
+import { createError, notSimulated, type ScriptError, toRejectionError } from '../messages.ts';
 import { findResourceFailure } from '../operations.ts';
 import {
   changeEach,
@@ -21,7 +22,7 @@ import {
 } from '../targets.ts';
 import { toText } from '../values/convert.ts';
 import { getTypeName } from '../values/values.ts';
-import { isGroupSettled } from './role-cmdlets.ts';
+import { isGroupSettled, sortDependentsFirst } from './role-cmdlets.ts';
 
 const resourceNames = createNameParameter('ClusterResource');
 export const resourceName: ParameterSpec = { ...resourceNames, type: 'string' };
@@ -81,6 +82,43 @@ function addResource(call: CmdletCall): Change {
     ],
     getOutput: createOutput('ClusterResource', [resource]),
   };
+}
+
+const toDeletion = (resource: string): Command => ({
+  type: 'deleteResource',
+  resource,
+  withDependents: false,
+});
+
+/** The cluster deletes only a stopped resource (CM-6), so the cmdlet stops it first, unless it would remain anyway (CM-8). */
+function removeResources(call: CmdletCall): Change {
+  const { world } = call;
+  const names = listTargets(call, 'ClusterResource');
+  const targets = sortDependentsFirst(names.flatMap((name) => findResourceByName(world, name) ?? []));
+  const listRemainingDependents = ({ id }: Resource): readonly Resource[] =>
+    rows(world, 'resource').filter(
+      (one) =>
+        one.dependsOn.includes(id) && (!targets.includes(one) || listRemainingDependents(one).length > 0),
+    );
+  const running = targets.filter(({ name }) => {
+    const result = validateCommand(world, toDeletion(name));
+    return !result.ok && result.reason === 'resource.notOffline';
+  });
+  const stopping = running.filter((row) => listRemainingDependents(row).length === 0);
+  function remove(row: Resource): Operation | ScriptError {
+    if (!running.includes(row) || stopping.includes(row)) return { command: toDeletion(row.name) };
+    const dependents = listRemainingDependents(row)
+      .map(({ name }) => name)
+      .join(', ');
+    return toRejectionError({
+      reason: 'resource.hasDependents',
+      params: { resource: row.name, dependents },
+      errorCode: 5001,
+    });
+  }
+  const deletion = { operations: targets.map(remove) };
+  if (stopping.length === 0) return deletion;
+  return { operations: stopping.map(({ name }) => stopResource(name)), next: () => deletion };
 }
 
 function addResourceType({ args }: CmdletCall): Change {
@@ -144,11 +182,7 @@ export const resourceCmdlets: readonly CmdletSpec[] = [
     inputs: ['ClusterResource'],
     confirmation: 'always',
     examples: ['Remove-ClusterResource "Second Address" -Force'],
-    change: (call) => ({
-      operations: listTargets(call, 'ClusterResource').map((resource) => ({
-        command: { type: 'deleteResource', resource, withDependents: false },
-      })),
-    }),
+    change: removeResources,
   },
   {
     ...common,

@@ -122,7 +122,7 @@ function addGroups(call: CmdletCall): Change {
 }
 
 /** Orders resources so that each comes before those on which it depends. */
-function sortDependentsFirst(resources: readonly Resource[]): readonly Resource[] {
+export function sortDependentsFirst(resources: readonly Resource[]): readonly Resource[] {
   const isProvider = ({ id }: Resource) => resources.some(({ dependsOn }) => dependsOn.includes(id));
   const providers = resources.filter(isProvider);
   return providers.length === 0
