@@ -275,6 +275,7 @@ activities:
   - { lab: 69-two-nodes-and-a-witness, day: 5, minutes: 25, optional: true, weight: 0 }
   - { lab: 70-patch-with-a-drain, day: 5, minutes: 25, optional: true, weight: 0 }
   - { lab: 74-patch-script, day: 5, minutes: 30, optional: true, weight: 0 }
+  - { lab: 76-inherited-file-server, day: 5, minutes: 30, optional: true, weight: 0 }
   - { lab: 71-failed-witness, day: 5, minutes: 30, optional: true, weight: 0 }
   - { lab: 72-lost-site, day: 5, minutes: 30, optional: true, weight: 0 }
   - { lab: 73-quarantined-node, day: 5, minutes: 30, optional: true, weight: 0 }

@@ -11,10 +11,11 @@ labs:
   - 69-two-nodes-and-a-witness
   - 70-patch-with-a-drain
   - 74-patch-script
+  - 76-inherited-file-server
   - 71-failed-witness
   - 72-lost-site
   - 73-quarantined-node
-optionalLabs: [74-patch-script]
+optionalLabs: [74-patch-script, 76-inherited-file-server]
 handbook: [dynamic-quorum, witnesses, forced-quorum, drain, quarantine, validation, powershell]
 practice: [dynamic-quorum, witnesses, drain]
 given:

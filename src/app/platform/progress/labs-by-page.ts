@@ -89,7 +89,7 @@ export const LABS_BY_PAGE: Readonly<Record<string, readonly string[]>> = {
   'host-headers': ['50-webmail-tickets'],
   // Current clusters
   'dynamic-quorum': ['69-two-nodes-and-a-witness'],
-  witnesses: ['69-two-nodes-and-a-witness', '72-lost-site'],
+  witnesses: ['69-two-nodes-and-a-witness', '72-lost-site', '76-inherited-file-server'],
   drain: ['70-patch-with-a-drain', '74-patch-script'],
   // Troubleshooting
   troubleshooting: ['66-overnight-work'],
