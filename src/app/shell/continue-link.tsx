@@ -8,6 +8,7 @@ import {
   type PathStep,
   selectSteps,
 } from '../platform/progress/learning-path.ts';
+import { findFollowedTakeover, findNextTakeoverStep, type Takeover } from '../platform/progress/takeovers.ts';
 import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
@@ -20,21 +21,31 @@ import { localize } from './module-title.ts';
 export const useCore = (afterId?: string): boolean =>
   followsCore(useStore(useServices().progress), afterId) && readLmsPackage() === null;
 
+/** Returns the takeover that determines the next step, if any. */
+export function useTakeover(afterId?: string): Takeover | undefined {
+  const progress = useStore(useServices().progress);
+  return readLmsPackage() === null ? findFollowedTakeover(progress, afterId) : undefined;
+}
+
 /** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
 export function useNextStep(afterId?: string): PathStep | null {
   const progress = useStore(useServices().progress);
   const steps = selectSteps(readLmsPackage()?.outline?.steps);
-  const step = useCore(afterId)
-    ? findNextCoreStep(progress, afterId)
-    : findNextStep(progress, afterId, steps);
+  const takeover = useTakeover(afterId);
+  const isInCore = useCore(afterId);
+  if (takeover !== undefined) return findNextTakeoverStep(progress, takeover, afterId);
+  const step = isInCore ? findNextCoreStep(progress, afterId) : findNextStep(progress, afterId, steps);
   return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
 }
 
-/** Names a step's position in the core course. Null unless the trainee follows the core course there. */
-export function useCorePosition(stepId: string): string | null {
+/** Names a step's position in the core course or a takeover. Null unless the trainee follows one there. */
+export function useShortCoursePosition(stepId: string): string | null {
   const { t } = useTranslation('app');
-  const number = coreSteps.findIndex(({ id }) => id === stepId) + 1;
-  return useCore(stepId) ? t('core.position', { number, all: coreSteps.length }) : null;
+  const takeover = useTakeover(stepId);
+  const steps = takeover?.steps ?? coreSteps;
+  const position = { number: steps.findIndex(({ id }) => id === stepId) + 1, all: steps.length };
+  if (useCore(stepId)) return t('core.position', position);
+  return takeover === undefined ? null : t('takeover.position', position);
 }
 
 interface StepLinkProps {
@@ -74,6 +85,20 @@ export function StepLink({ step, kind, className, children }: StepLinkProps) {
   );
 }
 
+/** Ends a takeover: opens the form for the trainee's own cluster, preset to the takeover's generation. */
+export function DescribeClusterLink({
+  takeover,
+  children,
+  ...props
+}: Omit<StepLinkProps, 'step'> & { readonly takeover: Takeover }) {
+  const { t } = useTranslation('app');
+  return (
+    <LinkButton {...props} href={hrefOf({ screen: 'describe-cluster', source: takeover.template })}>
+      {children ?? t('takeover.describe')}
+    </LinkButton>
+  );
+}
+
 /** Links to the step that follows `afterId`, if there is one. The core course ends with a choice of tracks. */
 export function ContinueLink({
   afterId,
@@ -81,7 +106,10 @@ export function ContinueLink({
 }: Omit<StepLinkProps, 'step'> & { readonly afterId: string }) {
   const step = useNextStep(afterId);
   const { t } = useTranslation('app');
-  if (useCore(afterId) && step === null)
+  const takeover = useTakeover(afterId);
+  const isInCore = useCore(afterId);
+  if (takeover !== undefined && step === null) return <DescribeClusterLink takeover={takeover} {...props} />;
+  if (isInCore && step === null)
     return (
       <LinkButton {...props} href={hrefOf({ screen: 'course', unknown: null })}>
         {props.children ?? t('next.chooseTrack')}

@@ -11,7 +11,7 @@ import { useServices } from '../platform/services.ts';
 import { useStore } from '../platform/store/external-store.ts';
 import { DebriefHeading } from '../play/debrief/debrief-header.tsx';
 import { afterPaint } from '../shell/after-paint.ts';
-import { useCorePosition } from '../shell/continue-link.tsx';
+import { useShortCoursePosition } from '../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../shell/controls/button.tsx';
 import { SectionCard } from '../shell/controls/card.tsx';
 import { RadioGroupField } from '../shell/controls/choice.tsx';
@@ -34,7 +34,7 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
   const loaded = useResolvedValue(() => loadYearChoices(services, challengeId), `${challengeId} ${discards}`);
   useHeadingFocus(loaded === null ? 'loading' : challengeId);
   const { medal } = getLevelProgress(useStore(services.progress), toYearLevelId(challengeId));
-  const corePosition = useCorePosition(toYearLevelId(challengeId));
+  const coursePosition = useShortCoursePosition(toYearLevelId(challengeId));
   if (loaded === null) return <LoadingScreen />;
   const { challenge, choices, outcome } = loaded;
   const isRunning = outcome === 'running';
@@ -57,7 +57,9 @@ export function StartPage({ challengeId }: { readonly challengeId: string }) {
             </LinkButton>
           )}
         </DebriefHeading>
-        {corePosition !== null && <p className="app-notice">{t('core.start', { position: corePosition })}</p>}
+        {coursePosition !== null && (
+          <p className="app-notice">{t('core.start', { position: coursePosition })}</p>
+        )}
         {challenge.yearPlan === undefined ? (
           <p className="app-notice">{t('start.notOffered')}</p>
         ) : (

@@ -13,11 +13,12 @@ import { matchesFilter, NO_FILTER } from './level-filter.ts';
 import { LevelSearch, NoMatchingLevels } from './level-search.tsx';
 import { moduleHeadingId } from './module-section.tsx';
 import { NextStepCard } from './next-step-card.tsx';
+import { TakeoverSection } from './takeover-section.tsx';
 import { useArchivedRuns } from './use-archived-runs.ts';
 import { type CourseLevel, useCourseLevels } from './use-course-levels.ts';
 import './course.css';
 
-/** The course map: the next step, the core course, a search for levels, and each track as a floor plan. */
+/** The course map: the next step, the core course, the takeovers, a search for levels, and each track as a floor plan. */
 export function CourseScreen({
   unknown,
   moduleId,
@@ -54,6 +55,7 @@ export function CourseScreen({
           <DailyChallengeCard />
         </div>
         {readLmsPackage() === null && <CoreSection />}
+        {readLmsPackage() === null && <TakeoverSection />}
         <LevelCatalog key={moduleId} moduleId={moduleId} />
       </main>
     </div>

@@ -27,7 +27,7 @@ export function FloorPlan(props: {
   const { track, isFiltered, linkedId } = props;
   const { done, all, next } = getTrackProgress(useStore(useServices().progress), track);
   const step = useNextStep();
-  const current = step?.isCore ? undefined : step?.module;
+  const current = step?.isCore || step?.takeover ? undefined : step?.module;
   const linkedModuleId = linkedId === track.linkId ? next?.module.id : linkedId;
   const modules = track.modules.filter((module) => props.levels.some((level) => level.module === module));
   if (modules.length === 0) return null;

@@ -6,7 +6,14 @@ import { hrefOf } from '../../platform/routes/route.ts';
 import { PLACEMENT_ROUTE } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
-import { StepLink, useCore, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
+import {
+  DescribeClusterLink,
+  StepLink,
+  useCore,
+  useNextStep,
+  useStepTitle,
+  useTakeover,
+} from '../../shell/continue-link.tsx';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -20,7 +27,9 @@ export function NextStepCard() {
   const step = useNextStep();
   const titleOf = useStepTitle();
   const isInCore = useCore();
-  const finished = t(isInCore ? 'next.chooseTrack' : 'next.finished');
+  const takeover = useTakeover();
+  const finished = takeover ? t('takeover.finished') : t(isInCore ? 'next.chooseTrack' : 'next.finished');
+  const shortCourse = (takeover && t('takeover.title')) ?? (isInCore ? t('core.title') : undefined);
   return (
     <Card as="section" className="next-card" aria-labelledby="next-step">
       <div>
@@ -28,11 +37,12 @@ export function NextStepCard() {
           {t('next.title')}
         </h2>
         <p className="next-name">{step === null ? finished : titleOf(step)}</p>
-        {step !== null && <p>{step.isCore ? t('core.title') : describeStep(step)}</p>}
+        {step !== null && <p>{shortCourse ?? describeStep(step)}</p>}
         {step !== null && <StepMetadataLine step={step} />}
       </div>
+      {step === null && takeover && <DescribeClusterLink takeover={takeover} kind="primary" />}
       {step === null ? (
-        !isInCore && <BetterMedalLink />
+        !shortCourse && <BetterMedalLink />
       ) : (
         <span className="app-row">
           <StepLink step={step} kind="primary">

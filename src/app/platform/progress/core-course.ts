@@ -2,6 +2,7 @@ import { coreCourse } from 'virtual:learning-path';
 import { toChallengeId } from '#session/activities';
 import { findNextStep, hasMovedPast, isStepCompleted, type PathStep, selectSteps } from './learning-path.ts';
 import type { Progress } from './progress.ts';
+import { atTakeoverPosition, findFollowedTakeover } from './takeovers.ts';
 
 /** The labs of the core course in 1.0.0, by the lab that has taken their place. */
 const FORMER_LABS: Readonly<Record<string, string>> = { '75-one-technician': '36-fifteen-minutes' };
@@ -61,7 +62,11 @@ export const preferCoreStep = (progress: Progress, step: PathStep): PathStep =>
   (followsCore(progress) && findCoreStep(step.id)) || step;
 
 /** Whether the trainee has moved past a lab in the order that they follow. */
-export const hasSkippedLab = (progress: Progress, levelId: string): boolean =>
-  followsCore(progress)
+export function hasSkippedLab(progress: Progress, levelId: string): boolean {
+  const takeover = findFollowedTakeover(progress);
+  if (takeover !== undefined)
+    return hasMovedPast(atTakeoverPosition(progress, takeover), levelId, takeover.steps);
+  return followsCore(progress)
     ? hasMovedPast(atCorePosition(progress), levelId, coreSteps)
     : hasMovedPast(progress, levelId);
+}

@@ -13,6 +13,8 @@ export interface PathStep {
   readonly module: ModuleIndexEntry;
   /** Whether the step is offered as part of the core course. */
   readonly isCore?: true;
+  /** The ID of the takeover as part of which the step is offered. */
+  readonly takeover?: string;
   /** The lab that this step of the core course has replaced. Completing either one completes the step. */
   readonly formerId?: string | undefined;
 }
@@ -53,15 +55,20 @@ export function completeStep(progress: Progress, step: PathStep): Progress {
     : { ...progress, steps: [...(progress.steps ?? []), step.id] };
 }
 
-/** Makes a step the trainee's position. Moving to a step of a track leaves the core course. */
-export function moveToStep(progress: Progress, { id, isCore }: PathStep): Progress {
+/** A lab can be in both the core course and a takeover, so a position in a takeover also names the takeover. */
+export const toShortCoursePosition = ({ id, takeover }: PathStep): string =>
+  takeover === undefined ? id : `takeover-${takeover}/${id}`;
+
+/** Makes a step the trainee's position. Moving to a step of a track leaves the core course or the takeover. */
+export function moveToStep(progress: Progress, step: PathStep): Progress {
+  const { id, isCore, takeover } = step;
   const { shortCoursePosition: _, ...onPath } = progress;
-  if (!isCore) return { ...onPath, position: id };
+  if (!isCore && takeover === undefined) return { ...onPath, position: id };
   // Store the position on the path, or it would follow from the advanced labs that the core includes.
   return {
     ...progress,
     position: progress.position ?? findNextStep(progress)?.id ?? id,
-    shortCoursePosition: id,
+    shortCoursePosition: toShortCoursePosition(step),
   };
 }
 

@@ -31,7 +31,7 @@ export interface Progress {
   readonly steps?: readonly string[];
   /** The ID of the step that the trainee last moved to. Absent until they use the path. */
   readonly position?: string;
-  /** The ID of the core course's step that the trainee last moved to. Absent while they follow a track. */
+  /** The step of the core course or a takeover that the trainee last moved to. Absent while they follow a track. */
   readonly shortCoursePosition?: string;
 }
 

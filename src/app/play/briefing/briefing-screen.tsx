@@ -9,7 +9,7 @@ import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
 import { hrefOf, MAX_SEED } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
-import { ContinueLink, useCorePosition } from '../../shell/continue-link.tsx';
+import { ContinueLink, useShortCoursePosition } from '../../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { Form } from '../../shell/controls/form.tsx';
@@ -33,7 +33,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
   const { t, i18n } = useTranslation('app');
   const { storage } = useServices();
   const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
-  const corePosition = useCorePosition(levelId);
+  const coursePosition = useShortCoursePosition(levelId);
   if (level === null) return <LoadingScreen />;
   const text = getLocalizedLevelText(level, i18n.language);
   const module = findModuleOfLevel(levelId);
@@ -43,7 +43,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
         <header className="app-page-header">
           <div>
             {module !== undefined && (
-              <p className="app-eyebrow">{corePosition ?? formatModuleTitle(module)}</p>
+              <p className="app-eyebrow">{coursePosition ?? formatModuleTitle(module)}</p>
             )}
             <h1 lang={text?.lang}>{text?.title ?? levelId}</h1>
           </div>

@@ -3,7 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { PathStep } from '../../platform/progress/learning-path.ts';
 import type { ModuleRoute } from '../../platform/routes/module-route.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
-import { ContinueLink, useCorePosition, useNextStep, useStepAction } from '../../shell/continue-link.tsx';
+import {
+  ContinueLink,
+  useNextStep,
+  useShortCoursePosition,
+  useStepAction,
+} from '../../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 
@@ -42,12 +47,12 @@ export function ModuleFrame(props: {
   const { t } = useTranslation('learn');
   const { route, step, pageCount } = props;
   const isOnPath = route.back === null && !route.isPresented;
-  const corePosition = useCorePosition(step.id);
+  const coursePosition = useShortCoursePosition(step.id);
   const position = t(`position.${route.part}`, { page: route.page, all: pageCount });
   return (
     <div className="app-screen learn" data-presented={route.isPresented}>
       <header className="learn-header">
-        <p>{(isOnPath && corePosition) || formatModuleTitle(step.module)}</p>
+        <p>{(isOnPath && coursePosition) || formatModuleTitle(step.module)}</p>
         <label className="learn-progress">
           <span>{position}</span>
           <progress value={route.page} max={pageCount} />
