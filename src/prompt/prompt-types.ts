@@ -56,7 +56,11 @@ export interface InteractiveProgram {
   readonly completions?: readonly string[];
   /** Whether the shell itself is reading the rest of an incomplete input. */
   readonly isContinuation?: true;
+  readonly cleanUp?: CleanUp;
 }
+
+/** Plans what a script still does after Ctrl+C. */
+export type CleanUp = (world: World, at: ShellState) => CommandLinePlan;
 
 /** Values for a message's placeholders. */
 export type PromptMessageParams = Readonly<Record<string, string | number>>;
@@ -102,6 +106,7 @@ export interface PromptWait {
   readonly progress?: (world: World) => PromptJobProgress;
   /** The command that Ctrl+C submits. Without one, the operation continues in the background. */
   readonly cancel?: Command;
+  readonly cleanUp?: CleanUp;
   /** Whether a script is waiting although the engine may have no work in progress. */
   readonly isSleep?: boolean;
 }

@@ -53,6 +53,7 @@ cases:
     cites: [CM-6]
     given: *plain
     steps:
+      - refused: { step: { delete: { resource: R3 } }, code: 5019 }
       - refused: { step: { run: "Remove-ClusterResource R1 -Force" }, code: 5001 }
       - expect: { group: G1, state: Online }
       # The cmdlet takes a resource offline before it asks the cluster to delete it.

@@ -4,9 +4,9 @@ import { installedConsoles } from '../shared/installed-consoles.ts';
 import { createPipedTextFormatter } from './prompt-reader.ts';
 import { getFiles, keepFiles } from './session-files.ts';
 import {
-  cancelInputLine,
   completePendingCommand,
   holdPastedLines,
+  interruptInput,
   interruptWait,
   isWaitOver,
   print,
@@ -69,7 +69,7 @@ export class TerminalController {
   interrupt(line: string): void {
     this.update(({ terminal, waiting }) =>
       waiting === null
-        ? toIdle(cancelInputLine(terminal, line))
+        ? interruptInput(this.session, terminal, line)
         : interruptWait(this.session, terminal, waiting),
     );
   }

@@ -225,7 +225,10 @@ export function completePendingCommand(
     : runTerminalLines(session, result.terminal, waiting.rest);
 }
 
-/** Handles Ctrl+C during a wait. It stops a program such as `eseutil`, but a cluster operation continues. */
+/**
+ * Handles Ctrl+C during a wait. It stops a program such as `eseutil`, but a cluster operation continues.
+ * A script runs its `finally` blocks.
+ */
 export function interruptWait(
   session: SimCommandTarget,
   terminal: TerminalState,
@@ -236,5 +239,17 @@ export function interruptWait(
   const interrupted = isStopped
     ? finish(terminal, run, results, session.frame().world)
     : { ...terminal, place: run.place };
-  return abandonWait(interrupted);
+  const cleanUp = run.waitFor?.cleanUp?.(session.frame().world, interrupted.place) ?? null;
+  return runChain(session, abandonWait(interrupted).terminal, cleanUp, []);
+}
+
+/** Handles Ctrl+C at a prompt. A script that asked the question runs its `finally` blocks. */
+export function interruptInput(
+  session: SimCommandTarget,
+  terminal: TerminalState,
+  line: string,
+): TerminalResult {
+  const canceled = cancelInputLine(terminal, line);
+  const cleanUp = terminal.place.interactive?.cleanUp?.(session.frame().world, canceled.place) ?? null;
+  return runChain(session, canceled, cleanUp, []);
 }

@@ -1,4 +1,4 @@
-import type { Command, ComputerNode, Disk } from '#domain';
+import type { Command, ComputerNode, Disk, DomainController, World } from '#domain';
 import {
   baseNameOf,
   clockOffset,
@@ -39,7 +39,6 @@ const errorMessages = {
   noFolder: 'shell.noFolder',
   noServer: 'error.e53',
   noShare: 'error.e67',
-  witnessShare: 'powershell:witnessShare',
   diskFull: 'error.e112',
   binary: 'prompt-system:file.binary',
   unformatted: 'prompt-system:file.unformatted',
@@ -74,26 +73,27 @@ export function openFolder(context: ProgramContext, typed: string): Folder | Fil
   return { ...folder, path: `${driveOf(shown)}${below}` };
 }
 
-/** Whether the share is a reachable witness share. Its contents are not simulated. */
-const isWitnessShare = (context: ProgramContext, host: string, share: string): boolean =>
-  sameName(share, WITNESS_SHARE_NAME) &&
-  hasWitnessShare(context.world, host) &&
-  (findRespondingController(context, host) ?? findServer(context, host, 'names')) !== undefined;
+/** Lists a domain controller's shares. Its disks are not simulated, so each share is a volume of its own. */
+function listControllerShares(world: World, host: string, { device, address }: DomainController) {
+  const archive = getArchiveShare(world);
+  return [
+    ...(device === world.directory.controller ? [archive] : []),
+    ...(hasWitnessShare(world, host) ? [`\\\\${address}\\${WITNESS_SHARE_NAME}`] : []),
+  ].map((path) => ({ name: baseNameOf(path), path }));
+}
 
 function openPath(context: ProgramContext, path: string): Folder | FileError {
   const { world, at } = context;
   const [root, server, shareName = ''] = /^\\\\([^\\]*)\\?([^\\]*)/.exec(path) ?? [''];
   const controller = server === undefined ? undefined : findRespondingController(context, server);
-  if (server !== undefined && isWitnessShare(context, server, shareName)) return 'witnessShare';
-  const isArchive = controller?.device === world.directory.controller;
-  if (controller !== undefined && !isArchive) return 'noShare';
   const node =
-    server === undefined || isArchive ? findNodeByName(world, at.node) : findServer(context, server, 'names');
+    server === undefined || controller
+      ? findNodeByName(world, at.node)
+      : findServer(context, server, 'names');
   if (node === undefined) return server === undefined ? 'noFolder' : 'noServer';
   if (server === undefined) return openLocalFolder(context, node, path);
-  const archive = getArchiveShare(world);
-  const shares = isArchive
-    ? [{ name: baseNameOf(archive), path: archive }]
+  const shares = controller
+    ? listControllerShares(world, server, controller)
     : listSharesForHost(world, node, server);
   const share = shares.find((each) => sameName(each.name, shareName) && each.path !== '');
   if (share === undefined) return 'noShare';
@@ -161,6 +161,8 @@ export const isOnArchiveShare = ({ localPath }: FolderLocation): boolean => loca
 /** Returns the root of a folder's volume, and a key that identifies the volume on any node. */
 export function getVolume({ world }: ProgramContext, folder: FolderLocation) {
   const { node, disk } = folder;
+  const [share = ''] = /^\\\\[^\\]+\\[^\\]+/.exec(folder.localPath) ?? [];
+  if (sameName(baseNameOf(share), WITNESS_SHARE_NAME)) return { root: share, key: share.toLowerCase() };
   if (isOnArchiveShare(folder)) return { root: getArchiveShare(world), key: 'archive' };
   const usb = findUsbDisk(world, node, folder.localPath);
   if (usb !== undefined) return { root: `${usb.letter}:`, key: `${node.id}:usb${usb.drive}`.toLowerCase() };

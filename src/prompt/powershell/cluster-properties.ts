@@ -8,7 +8,7 @@ import type {
   ResourceTypeName,
   World,
 } from '#domain';
-import { getDynamicQuorum, type RegisteredResourceType } from '#domain/selectors';
+import { getDynamicQuorum, getStoredParameters, type RegisteredResourceType } from '#domain/selectors';
 import { type GroupPatch, groupPatchToCommands, groupProperties } from '../cluster/group-properties.ts';
 import { networkProperties } from '../cluster/network-subcommands.ts';
 import { getPrivatePropertySpecs } from '../cluster/private-properties.ts';
@@ -124,6 +124,7 @@ export const resourcePropertySet: PropertySet<Resource, ResourcePatch & Partial<
       write: (value: number) => ({ maintenance: value === 1 }),
     },
   ],
+  toStoredRow: (row) => ({ ...row, parameters: getStoredParameters(row) }), // CM-33
   listPrivate: ({ resourceType }) => [
     ...omitRetired(getPrivatePropertySpecs(resourceType)).map((spec) => ({
       ...spec,

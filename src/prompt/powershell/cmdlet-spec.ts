@@ -76,6 +76,8 @@ export type CmdletSpec = {
   readonly omittedPosition?: string;
   /** The names of the types that the cmdlet accepts from the pipeline. */
   readonly inputs?: readonly string[] | 'any';
+  /** Whether a change waits for all of its input, instead of handling each object in turn. */
+  readonly collectsInput?: true;
   readonly output?: ClusterObjectType;
   readonly worksWithoutCluster?: true;
   /** Present if the cmdlet has `-WhatIf` and `-Confirm`. It says when the cmdlet asks. */

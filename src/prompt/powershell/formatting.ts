@@ -24,6 +24,13 @@ function formatCell(value: Value = null): string {
   return `{${shown.join(', ')}${items.length > MAX_CELL_ITEMS ? '...' : ''}}`;
 }
 
+/** A resource's `State` property is still Online during maintenance. Only its display differs. */
+function getDisplayedValue(object: PsObject, name: string): Value | undefined {
+  const isMarked =
+    object.type === 'ClusterResource' && name === 'State' && object.get('MaintenanceMode') === true;
+  return isMarked ? `${formatCell(object.get(name))}(Maintenance)` : object.get(name);
+}
+
 interface Column {
   readonly width: number;
   readonly isNumeric: boolean;
@@ -42,7 +49,7 @@ export const toLineFeeds = (text: string): string => text.replaceAll('\r\n', '\n
 function layOutTable(objects: readonly PsObject[], names: readonly string[], earlier?: readonly Column[]) {
   let size = 0;
   const columns = names.map((name, index) => {
-    const values = objects.map((object) => object.get(name));
+    const values = objects.map((object) => getDisplayedValue(object, name));
     const cells = [
       name,
       '-'.repeat(name.length),

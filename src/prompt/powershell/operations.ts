@@ -1,6 +1,6 @@
 import type { CommandOf, World } from '#domain';
 import { failureStatus, findNodeByName, listJobsByKind } from '#domain/selectors';
-import { minutes } from '#kernel';
+import { hours } from '#kernel';
 import { windowsErrorCodes } from '../errors.ts';
 import { measureProgress } from '../progress.ts';
 import type { ProgramContext, ProgramResponse } from '../prompt-types.ts';
@@ -9,8 +9,8 @@ import { wouldFail } from '../submit.ts';
 import type { Change, Operation } from './cmdlet-spec.ts';
 import { createError, formatWarning, ScriptError, toRejectionError } from './messages.ts';
 
-/** A resource can keep failing over for hours, so a cmdlet stops waiting eventually [SIM]. */
-const TIMEOUT_MS = minutes(30);
+/** The longest that a script runs [SIM]. It is also the only limit on a cmdlet that waits for completion. */
+export const MAX_DURATION_MS = hours(24);
 
 const witnessFailures = ['witnessUnreachable', 'witnessAccessDenied', 'witnessKeyInvalid'] as const;
 
@@ -69,8 +69,15 @@ export const runInOrder = ([first, ...rest]: readonly Operation[]): Change => ({
   ...(rest.length > 0 && { next: () => runInOrder(rest) }),
 });
 
-const findOperationFailure = (world: World, { isDone, findFailure }: Operation): ScriptError | null =>
-  isDone?.(world) === false ? createError('stillRunning', {}, 1460) : (findFailure?.(world) ?? null);
+/** An operation that outlasts the time in `-Wait` has not failed. The cmdlet returns its current state. */
+function findOperationFailure(
+  world: World,
+  { isDone, findFailure }: Operation,
+  waitMs?: number,
+): ScriptError | null {
+  if (isDone?.(world) !== false) return findFailure?.(world) ?? null;
+  return waitMs === undefined ? createError('stillRunning', {}, 1460) : null;
+}
 
 /**
  * Submits a change's commands, and prints its warnings. Commands that will be rejected come last, so that they
@@ -80,6 +87,7 @@ export function toChangeResponse(
   { world: before, reader }: ProgramContext,
   change: Change,
   isAwaited: boolean,
+  waitMs?: number,
 ): { readonly response: ProgramResponse; readonly listErrors: () => readonly ScriptError[] } {
   let errors: readonly ScriptError[] = [];
   const operations = change.operations.flatMap((operation) =>
@@ -92,7 +100,10 @@ export function toChangeResponse(
   const response: ProgramResponse = {
     commands: [...requested.filter((command) => !rejected.includes(command)), ...rejected],
     isSequence: true,
-    waitFor: { timeoutMs: TIMEOUT_MS, done, ...(progress && { progress }) },
+    waitFor:
+      waitMs === 0
+        ? null
+        : { timeoutMs: Math.min(waitMs ?? Infinity, MAX_DURATION_MS), done, ...(progress && { progress }) },
     outcome(results, world) {
       // The end of a run stops the clock, so an operation that is still in progress has not failed.
       const isCutShort = world.goal.outcome !== 'running' && !done(world);
@@ -100,7 +111,9 @@ export function toChangeResponse(
       errors = [
         ...change.operations.filter((operation) => operation instanceof ScriptError),
         ...results.flatMap((result) => (result.ok ? [] : toRejectionError(result))),
-        ...(hasWaited ? operations : []).flatMap((operation) => findOperationFailure(world, operation) ?? []),
+        ...(hasWaited ? operations : []).flatMap(
+          (operation) => findOperationFailure(world, operation, waitMs) ?? [],
+        ),
       ];
       const warnings = [
         ...results.flatMap(warningLines),

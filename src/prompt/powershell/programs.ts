@@ -7,8 +7,9 @@ import { renderOutput } from '../render.ts';
 import { messageLine, outputResponse, rawLine } from '../responses.ts';
 import { planProgramInput } from '../shell.ts';
 import { parseProgramCall, stripQuotes } from '../tokens.ts';
+import { checkSearch } from './event-wording.ts';
 import { toLines } from './formatting.ts';
-import { createFatalError, formatWarning, ScriptError } from './messages.ts';
+import { createFatalError, ScriptError } from './messages.ts';
 import { toProgramName } from './program-names.ts';
 import { type Context, createCollector, emit, type Stage, toProgramContext } from './runtime/context.ts';
 import type { Task } from './runtime/runtime.ts';
@@ -122,15 +123,14 @@ function* toWord(context: Context, node: Expression): Task<string> {
 
 /** In Windows PowerShell, these names are aliases of cmdlets, whereas the simulator runs the program. */
 function checkAlias(
-  { runtime, isDisplayed, isReadAsText }: Context,
+  { isDisplayed, isReadAsText }: Context,
   typed: string,
   { redirections }: CommandNode,
 ): void {
   const isRedirected = redirections.some(({ operator }) => !operator.startsWith('2'));
   if (/^(?:dir|ls)$/i.test(typed) && !isDisplayed && !isReadAsText && !isRedirected)
     throw createFatalError('directoryObjects');
-  if (/^sc$/i.test(typed))
-    runtime.print(formatWarning(runtime.context.reader, messageLine('powershell:scAlias')));
+  if (/^sc$/i.test(typed)) throw createFatalError('scAlias');
 }
 
 /** A program applies its own redirections, because only it knows which output goes to standard error. */
@@ -160,7 +160,11 @@ export function* createProgramStage(
     process: createCollector(context, input),
     *end() {
       const { runtime, scope } = context;
-      const exitCode = yield* runProgram(context, stage, hasInput ? toLines(runtime.context, input) : null);
+      const lines = hasInput ? toLines(runtime.context, input) : null;
+      const { name, rest } = parseProgramCall(stage.text);
+      if (lines && name.startsWith('find'))
+        checkSearch(runtime, [...lines], rest.replaceAll(/(?:^|\s)\/\w+:?/g, ' '));
+      const exitCode = yield* runProgram(context, stage, lines);
       runtime.programExitCode = exitCode;
       runtime.errorCount += Number(exitCode !== 0);
       scope.global.set('LASTEXITCODE', exitCode);

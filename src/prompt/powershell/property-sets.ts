@@ -21,6 +21,8 @@ export interface PropertySet<Row, Patch> {
   readonly toRef: (row: Row) => ClusterObjectRef;
   readonly common: readonly Spec<Row, Patch>[];
   readonly listPrivate?: (row: Row) => readonly Spec<Row, Patch>[];
+  /** Returns the row as the cluster database has it, if that can differ from the running object. */
+  readonly toStoredRow?: <R extends Row>(row: R) => R;
   readonly toCommands?: (patch: Patch, row: Row, world: World) => readonly CommandFields[];
 }
 
@@ -83,7 +85,9 @@ export function bindProperties<Row, Patch>(
   const list = specs.map((spec): Property => {
     const { name, format } = spec;
     const value =
-      'read' in spec ? spec.read(world, row) : (findStoredValue(world, object, scope, name) ?? spec.usual);
+      'read' in spec
+        ? spec.read(world, set.toStoredRow?.(row) ?? row)
+        : (findStoredValue(world, object, scope, name) ?? spec.usual);
     return {
       name,
       format,

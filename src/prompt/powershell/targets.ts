@@ -47,6 +47,8 @@ export const clusterParameter: ParameterSpec = {
   suggest: suggestNames('Cluster'),
 };
 
+export const waitParameter: ParameterSpec = { name: 'Wait', type: 'number' };
+
 export const createNameParameter = (type: ClusterObjectType): ParameterSpec => ({
   name: 'Name',
   type: 'list',

@@ -105,7 +105,8 @@ test.each(clusterCommands.filter((type) => isAvailableIn({ generation: 'current'
     expect(isExempt).toBe(lines[type] === undefined);
     if (isExempt) return;
     // Only a node that is down is evicted without being stopped first.
-    const steps = type === 'evictNode' ? [{ run: 'Stop-ClusterNode B' }, { wait: '5m' }] : [];
+    const stop = { evictNode: 'Stop-ClusterNode B', deleteResource: 'Stop-ClusterGroup FS1' }[type as string];
+    const steps = stop ? [{ run: stop }, { wait: '5m' }] : [];
     const commands = commandsForLine(openPowerShell(...steps).world(), lines[type] ?? '', 'A');
     expect(commands?.map((command) => command.type)).toEqual([type]);
   },

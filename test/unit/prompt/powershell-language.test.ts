@@ -222,7 +222,7 @@ test('the programs print nothing about Windows Server 2003 or Exchange', () => {
 
 test.each([
   ['net start', /Remote Desktop Services.*Windows Update/s, /Automatic Updates|Terminal Services|Browser/],
-  ['sc query clussvc', /^WARNING: .*Set-Content.*RUNNING/s, /\{\{/],
+  ['sc query clussvc', /^sc : .*Set-Content.*sc\.exe/s, /RUNNING|\{\{/],
   ['sc.exe query clussvc', /RUNNING/, /WARNING/],
   ['ipconfig', /IPv4 Address/, /IP Address/],
   ['type C:\\Windows\\Cluster\\Reports\\Cluster.log', /\[RCM\]/, /\[[FR]M\]/],

@@ -93,7 +93,7 @@ test('an isolated node cannot be managed remotely, and forcing it is an unsafe a
 
 test('the witness share is visible from a node', () => {
   expect(openPowerShell().type('net view \\\\DC', 'dir \\\\DC\\witness')).toMatch(
-    /^witness$.*is reachable/ms,
+    /^witness$.*Directory of \\\\DC\\witness/ms,
   );
 });
 

@@ -34,8 +34,9 @@ interface WitnessLocation {
   readonly isReachedBy: (nic: Nic) => boolean;
 }
 
+/** Any folder in the share can be a witness. The world has no folders, so the cmdlet checks that it exists. */
 function findShare(world: World, path: string): WitnessLocation | undefined {
-  const [, host = '', share = ''] = /^\\\\([^\\]+)\\([^\\]+)\\?$/.exec(path) ?? [];
+  const [, host = '', share = ''] = /^\\\\([^\\]+)\\([^\\]+)(?:\\(?!\.\.)[^\\*?:<>|]+)*\\?$/.exec(path) ?? [];
   if (!sameName(share, WITNESS_SHARE_NAME)) return undefined;
   const controllers = listDomainControllers(world).map((controller) => ({
     name: getControllerName(world, controller),

@@ -2,6 +2,7 @@ import type { World } from '#domain';
 import {
   isClusterStopped,
   isRunningAsClusterMember,
+  isWaitingForQuorum,
   listClusterNodes,
   maxNodes,
   validationCategories,
@@ -11,7 +12,7 @@ import { summarizeValidation } from '../../files/validation-reports.ts';
 import { listServerNames } from '../../programs/remote-server.ts';
 import { messageLine } from '../../responses.ts';
 import { requireValue } from '../binding.ts';
-import type { Change, CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
+import type { Change, CmdletCall, CmdletSpec, Operation, PipelineData } from '../cmdlet-spec.ts';
 import { createError } from '../messages.ts';
 import { listObjects } from '../objects.ts';
 import { createJobOperation, findStartedJob } from '../operations.ts';
@@ -23,6 +24,7 @@ import {
   connectToComputer,
   createNameParameter,
   createOutput,
+  waitParameter,
 } from '../targets.ts';
 import { toText } from '../values/convert.ts';
 import { isLike } from '../values/patterns.ts';
@@ -79,28 +81,36 @@ function getCluster(call: CmdletCall): PipelineData {
   return { objects: objects.filter((object) => !hasWildcard(pattern) || isLike(toText(object), pattern)) };
 }
 
-/** Starts the nodes that can be reached. They may be enough for quorum (WS-35, WS-45). */
+/** Starts the nodes that can be reached, and waits until they have quorum (WS-35, WS-45). */
 function startCluster(call: CmdletCall): Change {
   checkClusterName(call, call.args.Name?.[0] ?? call.at.node);
   const nodes = listClusterNodes(call.world);
   const reachable = nodes.filter((node) => canReach(call, node));
+  const hasQuorum = (world: World) => reachable.some(({ id }) => isRunningAsClusterMember(world, id));
+  const listWaiting = (world: World) => reachable.filter(({ id }) => isWaitingForQuorum(world, id));
+  const isSettled = (world: World) =>
+    reachable.every((node) => isNodeSettled(world, node)) && areGroupsSettled(world);
+  const starts = reachable.map(
+    ({ name }): Operation => ({ command: { type: 'startClusterNode', node: name } }),
+  );
+  const quorum: Operation = {
+    command: null,
+    isDone: (world) => isSettled(world) && (hasQuorum(world) || listWaiting(world).length === 0),
+    findFailure: (world) => (hasQuorum(world) ? null : createError('noQuorum', { node: call.at.node })),
+  };
+  const listWarnings = (world: World) => [
+    ...nodes
+      .filter((node) => !reachable.includes(node))
+      .map(({ name }) => messageLine('powershell:error.unreachable', { name, node: call.at.node })),
+    ...listWaiting(world).map(({ name }) => messageLine('powershell:error.noQuorum', { node: name })),
+  ];
+  const common = { listWarnings, getOutput: createOutput('Cluster') };
+  if (call.args.Wait) return { ...common, operations: [...starts, quorum] };
+  // The warnings come first, because they explain a wait for quorum that may never end.
   return {
-    operations: [
-      ...reachable.map(({ name }) => ({ command: { type: 'startClusterNode', node: name } as const })),
-      {
-        command: null,
-        isDone: (world) => reachable.every((node) => isNodeSettled(world, node)) && areGroupsSettled(world),
-        findFailure: (world) =>
-          reachable.some(({ id }) => isRunningAsClusterMember(world, id))
-            ? null
-            : createError('noQuorum', { node: call.at.node }),
-      },
-    ],
-    listWarnings: () =>
-      nodes
-        .filter((node) => !reachable.includes(node))
-        .map(({ name }) => messageLine('powershell:error.unreachable', { name, node: call.at.node })),
-    getOutput: createOutput('Cluster'),
+    ...common,
+    operations: [...starts, { command: null, isDone: isSettled }],
+    next: () => ({ operations: [quorum] }),
   };
 }
 
@@ -163,8 +173,8 @@ export const clusterCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Start-Cluster',
-    parameters: [{ ...clusterName, aliases: ['Cluster'] }],
-    omittedParameters: ['IgnorePersistentState', 'ips', 'Wait'],
+    parameters: [{ ...clusterName, aliases: ['Cluster'] }, waitParameter],
+    omittedParameters: ['IgnorePersistentState', 'ips'],
     output: 'Cluster',
     worksWithoutCluster: true,
     examples: ['Start-Cluster'],
@@ -175,8 +185,8 @@ export const clusterCmdlets: readonly CmdletSpec[] = [
     parameters: [
       { ...clusterParameter, isPositional: true, aliases: ['Name'] },
       { name: 'Force', type: 'switch' },
+      waitParameter,
     ],
-    omittedParameters: ['Wait'],
     inputs: ['Cluster'],
     confirmation: 'always',
     examples: ['Stop-Cluster -Force'],

@@ -1,10 +1,11 @@
 import type { ComputerNode, World } from '#domain';
 import { CUMULATIVE_UPDATE_ID, getUpdateStatus, isWindowsRunning } from '#domain/selectors';
-import { minutes, seconds } from '#kernel';
+import { seconds } from '#kernel';
 import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
 import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
 import { tryProgram } from '../programs.ts';
 import { type Context, catchJump, toProgramContext } from '../runtime/context.ts';
+import { runInParallel } from '../runtime/parallel.ts';
 import { copyValue } from '../runtime/remoting.ts';
 import type { Task } from '../runtime/runtime.ts';
 import { createGlobalScope } from '../runtime/variables.ts';
@@ -12,8 +13,6 @@ import { canReach, computerParameter, connectToHost, readComputers, selectByName
 import { convertTo, toNumber } from '../values/convert.ts';
 import { CUSTOM_OBJECT, createObject, isKind, PsObject, toList, type Value } from '../values/values.ts';
 
-/** `Restart-Computer -Wait` has no timeout of its own. */
-const LONGEST_RESTART_MS = minutes(60);
 const MODULES =
   /^(?:FailoverClusters|ServerManager|SmbShare|NetAdapter|NetTCPIP|Microsoft\.PowerShell\.\w+)$/i;
 
@@ -37,10 +36,9 @@ function* shutDown(call: CmdletCall, mode: '/r' | '/s'): Task {
   if (!args.Wait || stopping.length === 0) return;
   const isBack = (world: World) =>
     stopping.every((node) => isWindowsRunning(world, node.id) && canReach({ ...call, world }, node));
-  const timeoutMs =
-    values.Timeout === undefined || toNumber(values.Timeout) < 0
-      ? LONGEST_RESTART_MS
-      : seconds(toNumber(values.Timeout));
+  // By default, the cmdlet waits indefinitely.
+  const timeout = toNumber(values.Timeout ?? -1);
+  const timeoutMs = timeout < 0 ? context.runtime.remainingMs : seconds(timeout);
   if (!(yield* context.runtime.wait(timeoutMs, isBack)))
     yield* call.fail(createError('stillRunning', {}, 1460));
 }
@@ -54,7 +52,6 @@ function addComputerName(value: Value, name: string, isHidden: boolean): Value {
   return new PsObject(value.type, [...entries, ['PSComputerName', name]], traits);
 }
 
-/** Unlike PowerShell, this runs the block on one computer after another. */
 function* invokeCommand(call: CmdletCall): Task {
   const { context, args, values } = call;
   const script = convertTo('scriptblock', values.ScriptBlock ?? null);
@@ -62,10 +59,17 @@ function* invokeCommand(call: CmdletCall): Task {
   const given =
     values.ArgumentList === undefined ? [] : toList(values.ArgumentList).map((value) => ({ value }));
   if (args.ComputerName === undefined) return yield* context.interpreter.call(context, script.block, given);
-  yield* forEachComputer(call, function* ({ name }, typed) {
+  /** Output and errors are passed on between the steps of the blocks, because the rest of the pipeline can wait too. */
+  const results: (Value | ScriptError)[] = [];
+  const { block } = script;
+  function* runOn({ name }: ComputerNode, typed: string): Task {
     const copy = (value: Value) => copyValue(context.runtime, value);
-    const out = (value: Value) =>
-      context.out(addComputerName(copy(value), typed, 'HideComputerName' in args));
+    const out = (value: Value) => {
+      const result = addComputerName(copy(value), typed, 'HideComputerName' in args);
+      if (args.ComputerName?.length === 1) return context.out(result);
+      context.runtime.checkMemory(results.push(result));
+      return [];
+    };
     const remote = { node: name, caller: context.scope };
     const inner: Context = {
       ...context,
@@ -79,7 +83,7 @@ function* invokeCommand(call: CmdletCall): Task {
     try {
       const task = context.interpreter.call(
         { ...inner, onError: (error) => errors.push(error) },
-        script.block,
+        block,
         given.map(({ value }) => ({ value: copy(value) })),
       );
       yield* catchJump(task, 'exit', 'break', 'continue');
@@ -87,7 +91,17 @@ function* invokeCommand(call: CmdletCall): Task {
       if (!(error instanceof ScriptError) || error.severity === 'fatal') throw error;
       errors.push(error);
     }
-    for (const error of errors) yield* call.fail(error);
+    results.push(...errors);
+  }
+  const tasks: Task[] = [];
+  for (const typed of args.ComputerName) {
+    const node = attempt(() => connectToHost(call, typed));
+    if (node instanceof ScriptError) yield* call.fail(node);
+    else tasks.push(runOn(node, typed));
+  }
+  yield* runInParallel(context.runtime, tasks, function* () {
+    for (const result of results.splice(0))
+      yield* result instanceof ScriptError ? call.fail(result) : context.out(result);
   });
 }
 

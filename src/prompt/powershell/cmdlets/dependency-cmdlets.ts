@@ -60,12 +60,11 @@ function parseExpression(text: string): readonly string[] {
 
 function setDependencies(call: CmdletCall): Change {
   const dependsOn = [...parseExpression(requireValue(call.args, 'Dependency'))];
-  return changeEach(
-    call,
-    'ClusterResource',
-    (resource) => ({ command: { type: 'setResourceProperties', resource, dependsOn } }),
-    'Resource',
-  );
+  return {
+    operations: listTargets(call, 'ClusterResource', 'Resource').map((resource) => ({
+      command: { type: 'setResourceProperties', resource, dependsOn },
+    })),
+  };
 }
 
 const changeDependency = (field: 'addDependency' | 'removeDependency') => (call: CmdletCall) => {
@@ -104,7 +103,9 @@ function addCheckpoint(call: CmdletCall): Change {
 function removeCheckpoints(call: CmdletCall): Change {
   const { world, args, input } = call;
   const piped =
-    input?.filter((value) => isKind(value, 'object')).filter(({ type }) => type !== 'ClusterResource') ?? [];
+    input
+      ?.filter((value) => isKind(value, 'object'))
+      .filter(({ type }) => type === 'ClusterRegistryCheckpoint') ?? [];
   const checkpoints =
     piped.length > 0
       ? piped.map((one) => ({ resource: toText(one.get('Resource') ?? null), key: toText(one) }))
@@ -135,7 +136,7 @@ export const dependencyCmdlets: readonly CmdletSpec[] = [
     read: getDependencies,
   },
   {
-    ...common,
+    inputs: common.inputs,
     name: 'Set-ClusterResourceDependency',
     parameters: [
       resourceParameter,
@@ -176,7 +177,7 @@ export const dependencyCmdlets: readonly CmdletSpec[] = [
       clusterParameter,
     ],
     omittedParameters: ['CryptoCheckpointName', 'CryptoCheckpointType', 'CryptoCheckpointKey'],
-    inputs: ['ClusterResource'],
+    inputs: ['Cluster', 'ClusterResource'],
     examples: ['Add-ClusterCheckpoint App1 -RegistryCheckpoint Software\\App1'],
     change: addCheckpoint,
   },
@@ -184,7 +185,7 @@ export const dependencyCmdlets: readonly CmdletSpec[] = [
     name: 'Remove-ClusterCheckpoint',
     parameters: [checkpointOwner, { name: 'Force', type: 'switch' }, ...checkpointFilters],
     omittedParameters: ['CryptoCheckpoint'],
-    inputs: ['ClusterResource', 'ClusterRegistryCheckpoint'],
+    inputs: ['Cluster', 'ClusterResource', 'ClusterRegistryCheckpoint'],
     confirmation: 'always',
     examples: ['Get-ClusterCheckpoint App1 | Remove-ClusterCheckpoint -Force'],
     change: removeCheckpoints,

@@ -1,7 +1,8 @@
-import { fileErrorLine, findFiles, openFolder, readSimulatedFile } from '../../files/file-access.ts';
+import { fileErrorLine, findFiles, readSimulatedFile } from '../../files/file-access.ts';
 import { resolveTypedPath } from '../../files/paths.ts';
 import { requireValue } from '../binding.ts';
 import type { CmdletCall, CmdletSpec, ParameterSpec, PipelineData } from '../cmdlet-spec.ts';
+import { checkSearch } from '../event-wording.ts';
 import { toLines } from '../formatting.ts';
 import { attempt, createError, createFatalError, notSimulated, ScriptError } from '../messages.ts';
 import { tryProgram, writeFile } from '../programs.ts';
@@ -52,7 +53,7 @@ function getContent(call: CmdletCall): PipelineData {
 }
 
 function exists(call: CmdletCall, path: string): boolean {
-  const found = openFolder(call, checkDrive(path)) === 'witnessShare' ? 'isFolder' : findFiles(call, path);
+  const found = findFiles(call, checkDrive(path));
   const [type = 'Any'] = call.args.PathType ?? [];
   return found === 'isFolder' ? type !== 'Leaf' : typeof found !== 'string' && type !== 'Container';
 }
@@ -72,6 +73,7 @@ function selectString(call: CmdletCall): PipelineData {
     files.length > 0
       ? files.map((Path) => ({ Path, lines: readLines(call, Path) }))
       : [{ Path: '', lines: (input ?? []).map((value) => toText(value)) }];
+  if (files.length === 0) checkSearch(context.runtime, [...(input ?? [])], [...(args.Pattern ?? [])]);
   const matches = sources.flatMap(({ Path, lines }) =>
     lines.flatMap((Line, index) => {
       const isMatch = patterns.some((pattern) => findMatch(Line, pattern, options) !== null);

@@ -1,4 +1,5 @@
 import type { CmdletCall, CmdletSpec, ParameterSpec } from '../cmdlet-spec.ts';
+import { checkOperands } from '../event-wording.ts';
 import { createError, createFatalError, notSimulated } from '../messages.ts';
 import { collect, createCollector, emit, runWithItem, type Stage } from '../runtime/context.ts';
 import type { Task, Work } from '../runtime/runtime.ts';
@@ -43,6 +44,8 @@ function createFilter({ context, args, values }: CmdletCall): Stage {
       const value = isKind(selector, 'block')
         ? yield* collect(context, (inner) => runWithItem(inner, selector.block, object))
         : yield* select(context, selector, object);
+      if (operator !== undefined)
+        checkOperands(context.runtime, operator.toLowerCase(), value, values.Value ?? null);
       const result =
         operator === undefined
           ? value

@@ -5,9 +5,9 @@ import { requireValue } from '../binding.ts';
 import type { Arguments, Change, CmdletCall, CmdletSpec, Operation, ParameterSpec } from '../cmdlet-spec.ts';
 import { toRejectionError } from '../messages.ts';
 import { runInOrder } from '../operations.ts';
-import { clusterParameter, createOutput } from '../targets.ts';
+import { clusterParameter, createOutput, waitParameter } from '../targets.ts';
 import { stopResource } from './resource-cmdlets.ts';
-import { listDiskNames, requireAddress, startGroup } from './role-cmdlets.ts';
+import { getRoleName, listDiskNames, requireAddress, startGroup } from './role-cmdlets.ts';
 
 type Application = Pick<
   NonNullable<CommandOf<'configureApplication'>['application']>,
@@ -22,10 +22,17 @@ function findNetwork({ world }: CmdletCall, address: string) {
   return network;
 }
 
+const defaultNames: Partial<Record<Application['resourceType'], string>> = {
+  'Generic Application': 'GenApp',
+  'Generic Service': 'GenSvc',
+  'Generic Script': 'GenScript',
+};
+
 /** Creates the group with its access point and application, adds the disks, and starts the role. */
 function addRole(call: CmdletCall, application: Application): Change {
   const { args } = call;
-  const [group, address] = [requireValue(args, 'Name'), requireAddress(args)];
+  const group = getRoleName(call, defaultNames[application.resourceType] ?? '');
+  const address = requireAddress(args);
   const disks = [...(args.Storage ?? [])];
   // The engine decides whether the name, address and disks are free, exactly as it does for a file server.
   const availability = validateCommand(call.world, { type: 'addFileServerRole', group, address, disks });
@@ -73,13 +80,14 @@ const createRoleCmdlet = (
 ): CmdletSpec => ({
   name,
   parameters: [
-    { name: 'Name', type: 'string', isPositional: true, isRequired: true },
+    { name: 'Name', type: 'string', isPositional: true },
     ...parameters,
     { name: 'Storage', type: 'list', suggest: listDiskNames },
     { name: 'StaticAddress', type: 'string' },
     clusterParameter,
+    waitParameter,
   ],
-  omittedParameters: ['IgnoreNetwork', 'Wait'],
+  omittedParameters: ['IgnoreNetwork'],
   inputs: ['Cluster'],
   output: 'ClusterGroup',
   examples: [`${name} APP1 ${example} -StaticAddress 10.1.0.160`],

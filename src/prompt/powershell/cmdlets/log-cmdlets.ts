@@ -13,6 +13,7 @@ import { minutes } from '#kernel';
 import { CLUSTER_FOLDER } from '../../files/cluster-database.ts';
 import { resolveTypedPath } from '../../files/paths.ts';
 import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
+import { rememberEventMessages } from '../event-wording.ts';
 import { attempt, createError, createFatalError, notSimulated, ScriptError } from '../messages.ts';
 import { writeFile } from '../programs.ts';
 import { emit } from '../runtime/context.ts';
@@ -121,6 +122,10 @@ function readEvents(call: CmdletCall, node: ComputerNode): readonly PsObject[] {
     .map((event) => toEventObject(call, node, event))
     .filter((event) => queries.some((tests) => tests.every((test) => test(event))));
   if (events.length === 0) throw createError('noEvents');
+  rememberEventMessages(
+    call.context.runtime,
+    events.map((event) => toText(event.get('Message') ?? null)),
+  );
   return (call.args.Oldest ? events : events.toReversed()).slice(
     0,
     toInteger(call.values.MaxEvents ?? events.length, 1),

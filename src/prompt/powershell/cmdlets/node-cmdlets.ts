@@ -23,6 +23,7 @@ import {
   createReader,
   listTargets,
   suggestNames,
+  waitParameter,
 } from '../targets.ts';
 import { toText } from '../values/convert.ts';
 import { areGroupsSettled } from './role-cmdlets.ts';
@@ -169,8 +170,9 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
       { name: 'PreventQuorum', type: 'switch', aliases: ['pq'] },
       { name: 'ClearQuarantine', type: 'switch', aliases: ['cq'] },
       clusterParameter,
+      waitParameter,
     ],
-    omittedParameters: ['IgnorePersistentState', 'ips', 'Wait'],
+    omittedParameters: ['IgnorePersistentState', 'ips'],
     worksWithoutCluster: true,
     examples: [
       'Start-ClusterNode NODE2 -ClearQuarantine',
@@ -181,8 +183,7 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
   {
     ...common,
     name: 'Stop-ClusterNode',
-    parameters: [nameParameter, clusterParameter],
-    omittedParameters: ['Wait'],
+    parameters: [nameParameter, clusterParameter, waitParameter],
     worksWithoutCluster: true,
     confirmation: 'onRequest',
     examples: ['Stop-ClusterNode NODE2'],
@@ -240,8 +241,8 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Remove-ClusterNode',
-    parameters: [nameParameter, { name: 'Force', type: 'switch' }, clusterParameter],
-    omittedParameters: ['Wait', 'IgnoreStorageConnectivityLoss', 'CleanupDisks'],
+    parameters: [nameParameter, { name: 'Force', type: 'switch' }, clusterParameter, waitParameter],
+    omittedParameters: ['IgnoreStorageConnectivityLoss', 'CleanupDisks'],
     inputs: ['Cluster', 'ClusterNode'],
     confirmation: 'always',
     examples: ['Remove-ClusterNode NODE3 -Force'],
@@ -253,8 +254,9 @@ export const nodeCmdlets: readonly CmdletSpec[] = [
       { ...nameParameter, suggest: listServerNames },
       { name: 'Force', type: 'switch' },
       clusterParameter,
+      waitParameter,
     ],
-    omittedParameters: ['Wait', 'CleanupDisks'],
+    omittedParameters: ['CleanupDisks'],
     inputs: ['ClusterNode'],
     worksWithoutCluster: true,
     confirmation: 'always',

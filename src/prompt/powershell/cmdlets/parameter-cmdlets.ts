@@ -10,7 +10,7 @@ import { clusterParameter } from '../targets.ts';
 import { convertTo, toText } from '../values/convert.ts';
 import { ClusterParameterType } from '../values/enumerations.ts';
 import { isLike } from '../values/patterns.ts';
-import { createObject, getTypeName, isKind, type Value } from '../values/values.ts';
+import { createObject, getTypeName, isKind, type PsObject, type Value } from '../values/values.ts';
 
 const inputs: readonly ClusterObjectType[] = [
   'Cluster',
@@ -83,11 +83,41 @@ function listAssignments({ args, values }: CmdletCall): readonly Assignment[] {
   return table.list().map(([key, value]) => [toText(key), args.Delete ? undefined : value]);
 }
 
+/** Pairs each object with its assignments. A piped parameter supplies its object, its name and its value. */
+function listChanges(
+  call: CmdletCall,
+): readonly (readonly [object: Value, assignments: readonly Assignment[]])[] {
+  const { args, values } = call;
+  const owners = listOwners(call);
+  const parameters = owners
+    .filter((one) => isKind(one, 'object'))
+    .filter(({ type }) => type === 'ClusterParameter');
+  if (parameters.length === 0) return owners.map((object) => [object, listAssignments(call)]);
+  if (parameters.length < owners.length) throw createError('wrongInput', { cmdlet: 'Set-ClusterParameter' });
+  const identifyOwner = (parameter: PsObject) => {
+    const object = parameter.get('ClusterObject') ?? null;
+    return `${getTypeName(object)} ${toText(object)}`;
+  };
+  return [...new Set(parameters.map(identifyOwner))].map((owner) => {
+    const group = parameters.filter((one) => identifyOwner(one) === owner);
+    const object = group[0]?.get('ClusterObject') ?? null;
+    if (args.Name || args.Multiple) return [object, listAssignments(call)];
+    const { list } = getProperties(call, object);
+    const assignments = group.flatMap((one): Assignment[] => {
+      const name = toText(one.get('Name') ?? null);
+      if (args.Delete) return [[name, undefined]];
+      const value = values.Value ?? one.get('Value') ?? null;
+      const isUnchanged = list.some((old) => old.name === name && toText(old.value) === toText(value));
+      return isUnchanged ? [] : [[name, value]];
+    });
+    return [object, assignments];
+  });
+}
+
 /** All of an object's parameters change in one command, so that an address and its mask are checked together. */
 function setParameters(call: CmdletCall): Change {
-  const assignments = listAssignments(call);
   const withoutEffect = new Set<string>();
-  const change = (object: Value) => {
+  const change = (object: Value, assignments: readonly Assignment[]) => {
     const { list, toCommands } = getProperties(call, object);
     const properties = assignments.flatMap(([name]) => {
       const property = list.find((one) => sameName(one.name, name));
@@ -101,8 +131,8 @@ function setParameters(call: CmdletCall): Change {
     return commands.map((command) => ({ command }));
   };
   return {
-    operations: listOwners(call).flatMap<Change['operations'][number]>((object) =>
-      attempt(() => change(object)),
+    operations: listChanges(call).flatMap<Change['operations'][number]>(([object, assignments]) =>
+      attempt(() => change(object, assignments)),
     ),
     listWarnings: () => storedOnlyNote([...withoutEffect]),
   };
@@ -126,7 +156,8 @@ export const parameterCmdlets: readonly CmdletSpec[] = [
       { name: 'Delete', type: 'switch' },
       clusterParameter,
     ],
-    inputs,
+    inputs: [...inputs, 'ClusterParameter'],
+    collectsInput: true,
     examples: [
       'Get-ClusterResource "Cluster Name" | Set-ClusterParameter HostRecordTTL 300',
       "Get-ClusterResource 'Second Address' | Set-ClusterParameter @{ Address = '10.1.0.151'; SubnetMask = '255.255.255.0' }",

@@ -1,13 +1,16 @@
 import type { CommandOf } from '#domain';
+import { openFolder } from '../../files/file-access.ts';
 import { requireOneOf, requireValue } from '../binding.ts';
-import type { Arguments, CmdletSpec } from '../cmdlet-spec.ts';
+import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
+import { createError } from '../messages.ts';
 import { clusterParameter, createOutput } from '../targets.ts';
 import { listDiskNames } from './role-cmdlets.ts';
 
 const common = { inputs: ['Cluster'], output: 'ClusterQuorumSettings' } as const;
 const getOutput = createOutput(common.output);
 
-function toWitness(args: Arguments): CommandOf<'setWitness'>['witness'] {
+function toWitness(call: CmdletCall): CommandOf<'setWitness'>['witness'] {
+  const { args } = call;
   const choice = requireOneOf(args, ['NoWitness', 'DiskWitness', 'FileShareWitness', 'CloudWitness']);
   if (choice === 'CloudWitness')
     return {
@@ -18,7 +21,10 @@ function toWitness(args: Arguments): CommandOf<'setWitness'>['witness'] {
   requireOneOf(args, [choice, 'AccountName', 'AccessKey']);
   if (choice === 'NoWitness') return { kind: 'none' };
   const location = requireValue(args, choice);
-  return choice === 'DiskWitness' ? { kind: 'disk', resource: location } : { kind: 'share', path: location };
+  if (choice === 'DiskWitness') return { kind: 'disk', resource: location };
+  if (location.startsWith('\\\\') && openFolder(call, location) === 'noFolder')
+    throw createError('noPath', { path: location }, 2);
+  return { kind: 'share', path: location };
 }
 
 export const quorumCmdlets: readonly CmdletSpec[] = [
@@ -47,8 +53,8 @@ export const quorumCmdlets: readonly CmdletSpec[] = [
       'Set-ClusterQuorum -DiskWitness "Cluster Disk 1"',
       'Set-ClusterQuorum -CloudWitness -AccountName corpwitness -AccessKey Key-One',
     ],
-    change: ({ args }) => ({
-      operations: [{ command: { type: 'setWitness', witness: toWitness(args) } }],
+    change: (call) => ({
+      operations: [{ command: { type: 'setWitness', witness: toWitness(call) } }],
       getOutput,
     }),
   },

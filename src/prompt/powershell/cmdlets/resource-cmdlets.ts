@@ -19,6 +19,7 @@ import {
   getByName,
   listTargets,
   suggestNames,
+  waitParameter,
 } from '../targets.ts';
 import { toText } from '../values/convert.ts';
 import { getTypeName } from '../values/values.ts';
@@ -142,16 +143,16 @@ export const resourceCmdlets: readonly CmdletSpec[] = [
   {
     ...common,
     name: 'Start-ClusterResource',
-    parameters: [resourceName, clusterParameter],
-    omittedParameters: ['IgnoreLocked', 'ChooseBestNode', 'Wait'],
+    parameters: [resourceName, clusterParameter, waitParameter],
+    omittedParameters: ['IgnoreLocked', 'ChooseBestNode'],
     examples: ['Start-ClusterResource "File Share Witness"'],
     change: (call) => changeEach(call, 'ClusterResource', (name) => startResource(call, name)),
   },
   {
     ...common,
     name: 'Stop-ClusterResource',
-    parameters: [resourceName, clusterParameter],
-    omittedParameters: ['IgnoreLocked', 'Wait'],
+    parameters: [resourceName, clusterParameter, waitParameter],
+    omittedParameters: ['IgnoreLocked'],
     examples: ['Stop-ClusterResource "Cluster Disk 2"'],
     change: (call) => changeEach(call, 'ClusterResource', stopResource),
   },

@@ -22,6 +22,7 @@ import {
   createReader,
   listTargets,
   suggestNames,
+  waitParameter,
 } from '../targets.ts';
 
 const groupName = createNameParameter('ClusterGroup');
@@ -35,6 +36,21 @@ export const listDiskNames = (world: World): readonly string[] =>
 export function requireAddress({ StaticAddress: [address] = [] }: Arguments): string {
   if (address === undefined) throw createError('noAddress');
   return address;
+}
+
+const MAX_NETBIOS_NAME_LENGTH = 15;
+
+/** Without `-Name`, a role is named after the cluster and its type, and numbered if that name is taken [GK]. */
+export function getRoleName(
+  { world, args }: Pick<CmdletCall, 'world' | 'args'>,
+  type: string,
+  number = 0,
+): string {
+  const suffix = `${type}${number || ''}`;
+  const name = `${world.cluster?.name.slice(0, MAX_NETBIOS_NAME_LENGTH - suffix.length)}${suffix}`;
+  return (
+    args.Name?.[0] ?? (findGroupByName(world, name) ? getRoleName({ world, args }, type, number + 1) : name)
+  );
 }
 
 function listResourceStates(world: World, name: string): readonly string[] {
@@ -150,7 +166,8 @@ function planRemoval({ world, args }: CmdletCall, group: string): readonly Opera
 }
 
 function addFileServer(call: CmdletCall): Change {
-  const { Name: [group = `${call.world.cluster?.name.slice(0, 13)}FS`] = [], Storage = [] } = call.args;
+  const { Storage = [] } = call.args;
+  const group = getRoleName(call, 'FS');
   return {
     operations: [
       {
@@ -183,8 +200,9 @@ export const roleCmdlets: readonly CmdletSpec[] = [
       oneGroup,
       { name: 'Node', type: 'string', isPositional: true, suggest: suggestNames('ClusterNode') },
       clusterParameter,
+      waitParameter,
     ],
-    omittedParameters: ['IgnoreLocked', 'Wait'],
+    omittedParameters: ['IgnoreLocked'],
     inputs: ['ClusterGroup'],
     output: 'ClusterGroup',
     examples: [
@@ -195,8 +213,8 @@ export const roleCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Start-ClusterGroup',
-    parameters: [oneGroup, clusterParameter],
-    omittedParameters: ['IgnoreLocked', 'ChooseBestNode', 'Wait'],
+    parameters: [oneGroup, clusterParameter, waitParameter],
+    omittedParameters: ['IgnoreLocked', 'ChooseBestNode'],
     inputs: ['ClusterGroup'],
     output: 'ClusterGroup',
     examples: ['Start-ClusterGroup FS1'],
@@ -204,8 +222,8 @@ export const roleCmdlets: readonly CmdletSpec[] = [
   },
   {
     name: 'Stop-ClusterGroup',
-    parameters: [{ ...groupName, type: 'string' }, clusterParameter],
-    omittedParameters: ['IgnoreLocked', 'Wait'],
+    parameters: [{ ...groupName, type: 'string' }, clusterParameter, waitParameter],
+    omittedParameters: ['IgnoreLocked'],
     inputs: ['ClusterGroup'],
     output: 'ClusterGroup',
     examples: ['Stop-ClusterGroup FS1'],
@@ -243,8 +261,9 @@ export const roleCmdlets: readonly CmdletSpec[] = [
       { name: 'Storage', type: 'list', isRequired: true, suggest: listDiskNames },
       { name: 'StaticAddress', type: 'string' },
       clusterParameter,
+      waitParameter,
     ],
-    omittedParameters: ['IgnoreNetwork', 'Wait'],
+    omittedParameters: ['IgnoreNetwork'],
     inputs: ['Cluster'],
     output: 'ClusterGroup',
     examples: ['Add-ClusterFileServerRole FS2 -Storage "Cluster Disk 2" -StaticAddress 10.1.0.150'],

@@ -1,3 +1,4 @@
+import { seconds } from '#kernel';
 import { parseAnswer } from '../../confirmation.ts';
 import { createPlan } from '../../pipeline.ts';
 import { messageLine } from '../../responses.ts';
@@ -7,7 +8,7 @@ import { describeCmdlet } from '../help.ts';
 import { attempt, createError, ScriptError } from '../messages.ts';
 import { toChangeResponse } from '../operations.ts';
 import { checkClusterAccess } from '../targets.ts';
-import { toText } from '../values/convert.ts';
+import { toInteger, toText } from '../values/convert.ts';
 import { getTypeName, isKind, toList, type Value } from '../values/values.ts';
 import {
   type Argument,
@@ -20,7 +21,7 @@ import {
   toProgramContext,
   writeError,
 } from './context.ts';
-import type { Task } from './runtime.ts';
+import { Stop, type Task } from './runtime.ts';
 
 /** The steps that a cmdlet counts for if it reads or changes the simulation. */
 const QUERY_STEPS = 400;
@@ -36,18 +37,20 @@ function* writeData(call: CmdletCall, data: PipelineData | ScriptError): Task {
 /** Returns whether the cmdlet may make its change, after describing it or asking for confirmation. */
 function* shouldProcess({ context, args, values, input, at }: CmdletCall, cmdlet: CmdletSpec): Task<boolean> {
   const { runtime } = context;
+  const isPreview = cmdlet.confirmation && (values.WhatIf ?? getPreference(context, 'WhatIf') === 'true');
+  if (!isPreview && (!(values.Confirm ?? cmdlet.confirmation === 'always') || args.Force)) return true;
   const targets = args.Name ??
     args.Resource ??
     args.ResourceName ??
     args.ComputerName ??
     args.Path ??
+    args.FilePath ??
     input?.map((one) => toText(one, true)) ?? [at.node];
   const params = { cmdlet: cmdlet.name, names: targets.join(', ') };
-  if (cmdlet.confirmation && (values.WhatIf ?? getPreference(context, 'WhatIf') === 'true')) {
+  if (isPreview) {
     runtime.print(messageLine('powershell:whatIf', params));
     return false;
   }
-  if (!(values.Confirm ?? cmdlet.confirmation === 'always') || args.Force) return true;
   runtime.print(messageLine('powershell:confirm.question', params));
   for (;;) {
     const answer = yield* runtime.ask({
@@ -60,6 +63,7 @@ function* shouldProcess({ context, args, values, input, at }: CmdletCall, cmdlet
 
 function* applyChange(call: CmdletCall, change: Change): Task {
   const { runtime, isLast = false } = call.context;
+  const waitMs = typeof call.values.Wait === 'number' ? seconds(toInteger(call.values.Wait, 0)) : undefined;
   for (let part: Change | undefined = change; part !== undefined; part = part.next?.(runtime.context.world)) {
     const program = toProgramContext(call.context);
     const isChained = !isLast || part.next !== undefined;
@@ -67,6 +71,8 @@ function* applyChange(call: CmdletCall, change: Change): Task {
       program,
       part,
       isChained || call.at.isUnattended !== true,
+      // Later parts depend on the earlier ones, so only the last can be left running.
+      part.next === undefined ? waitMs : undefined,
     );
     const { output } = yield* runtime.perform(createPlan(program, { ...response, isChained }));
     if (!isSilent(call.warningAction)) runtime.print(...output);
@@ -93,7 +99,7 @@ function* runCmdlet(cmdlet: Exclude<CmdletSpec, { stream: unknown }>, createCall
   yield* 'operations' in result ? applyChange(call, result) : writeData(call, result);
 }
 
-/** Binds a cmdlet's arguments. Unless it streams or can be stopped, the cmdlet runs once with all of its input. */
+/** Binds a cmdlet's arguments. A cmdlet that changes the cluster finishes with each object before it takes the next. */
 export function createCmdletStage(
   context: Context,
   cmdlet: CmdletSpec,
@@ -145,9 +151,13 @@ export function createCmdletStage(
       throw error;
     }
   }
-  if (hasInput && context.canBeStopped && cmdlet.inputs !== 'any')
+  const takesOneAtATime = context.canBeStopped || ('change' in cmdlet && !cmdlet.collectsInput);
+  if (hasInput && takesOneAtATime && cmdlet.inputs !== 'any')
     return {
       process(value) {
+        // The remaining objects would all be rejected once the run has ended.
+        const hasEnded = context.runtime.context.world.goal.outcome !== 'running';
+        if (hasEnded && piped.length > 0 && 'change' in cmdlet) throw new Stop();
         piped.splice(0, 1, refresh(value));
         return run();
       },

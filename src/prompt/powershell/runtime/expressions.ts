@@ -1,4 +1,5 @@
 import { createPlan } from '../../pipeline.ts';
+import { checkOperands, checkSearch } from '../event-wording.ts';
 import { createError, createFatalError, notSimulated } from '../messages.ts';
 import { toChangeResponse } from '../operations.ts';
 import type { Expression, MemberExpression } from '../syntax/ast.ts';
@@ -82,6 +83,8 @@ export function* evaluateMember(context: Context, node: MemberExpression): Task<
   const isCheap = args === undefined ? /^(?:count|length)$/i.test(name) : /^add$/i.test(name);
   if (!isCheap) spendOn(context, target, ...(args ?? []));
   context.runtime.spend(5);
+  if (args && /^(?:contains|(?:starts|ends)with|(?:last)?indexof)$/i.test(name))
+    checkSearch(context.runtime, target, args);
   if (!node.isStatic)
     return args ? callMethod(target, name, args) : readMember(context.runtime.context.world, target, key);
   if (!isKind(target, 'type')) throw notSimulated(`::${name}`);
@@ -117,6 +120,7 @@ export function operate(context: Context, operator: string, left: Value, operand
   // A command without output adds no element to an array.
   const right = operand === undefined && operator === '+' && Array.isArray(left) ? [] : (operand ?? null);
   spendOn(context, left, right);
+  checkOperands(context.runtime, operator, left, right);
   const result = applyOperator(operator, left, right, context.runtime.spend, (groups) =>
     context.scope.set('Matches', groups),
   );
@@ -218,6 +222,9 @@ function* assignProperty(context: Context, target: Value, key: Value, value: Val
   if (findProperty(context.runtime.context.world, target, name) === undefined)
     throw createError('noProperty', { name });
   if (isKind(target, 'object') && target.type === CUSTOM_OBJECT) return target.set(name, value);
+  // A parameter is a copy, which takes effect when it is piped to Set-ClusterParameter.
+  if (isKind(target, 'object') && target.type === 'ClusterParameter' && /^value$/i.test(name))
+    return target.set(name, value);
   if (!isKind(target, 'object') || target.traits.toCommands === undefined) throw createFatalError('readOnly');
   const program = toProgramContext(context);
   const current = target.get(name);

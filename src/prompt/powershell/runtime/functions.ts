@@ -57,7 +57,8 @@ function* declare(context: Context, node: ParameterNode): Task<DeclaredParameter
     if (validate !== undefined) checks.push((value) => validate(value, [...values], holds));
     else if (attribute.name === 'validatescript') scripts.push(...values);
     else if (attribute.name === 'alias') aliases.push(...values.map((value) => toText(value)));
-    else if (!/^(?:parameter|allow\w+)$/.test(attribute.name)) throw notSimulated(`[${attribute.name}()]`);
+    else if (!/^(?:parameter|allow\w+|(?:system\.management\.automation\.)?credential)$/.test(attribute.name))
+      throw notSimulated(`[${attribute.name}()]`);
     for (const [option, expression] of attribute.options) {
       const value = yield* evaluate(context, expression);
       if (option === 'position') position = toInteger(value);

@@ -1,7 +1,8 @@
 import type { World } from '#domain';
-import { hours, seconds } from '#kernel';
+import { seconds } from '#kernel';
 import { createPlan } from '../../pipeline.ts';
 import type {
+  CleanUp,
   CommandLinePlan,
   InteractiveProgram,
   ProgramContext,
@@ -11,6 +12,7 @@ import type {
 } from '../../prompt-types.ts';
 import { formatValues, type OpenTable, toLineFeeds } from '../formatting.ts';
 import { createFatalError } from '../messages.ts';
+import { MAX_DURATION_MS } from '../operations.ts';
 import { getSize, measureMemory, type Value } from '../values/values.ts';
 import type { Scope } from './scope.ts';
 
@@ -26,10 +28,12 @@ const MAX_STEPS = 8_000_000;
 const STEPS_REFUNDED_PER_SECOND = 2_500;
 const MAX_MEMORY_WORDS = 3_000_000;
 const MAX_OUTPUT_LINES = 25_000;
-const MAX_DURATION_MS = hours(24);
 
 /** Ends a script without a message. */
 export class Stop extends Error {}
+
+/** Ends a script after Ctrl+C. Only its `finally` blocks still run. */
+export class Interruption extends Stop {}
 
 /** Runs one input, and converts it to the chain of plans that a terminal executes. */
 export class Runtime {
@@ -62,19 +66,27 @@ export class Runtime {
     return this.resume(this.context);
   }
 
-  private resume({ world, at, reader }: ProgramContext): CommandLinePlan {
+  /** The simulated time that the script has left. */
+  get remainingMs(): number {
+    return this.startedAt + MAX_DURATION_MS - this.context.world.now;
+  }
+
+  private resume({ world, at, reader }: ProgramContext, isInterrupted = false): CommandLinePlan {
     this.context = { world, at: { ...at, interactive: undefined }, reader };
-    const plan = this.task?.next().value;
+    const plan = (isInterrupted ? this.task?.throw(new Interruption()) : this.task?.next())?.value;
     const output = this.printed;
     this.printed = [];
     if (!plan) return createPlan(this.context, { output, exitCode: this.errorCode || this.programExitCode });
-    if (plan.place.interactive !== undefined) return { ...plan, opening: output };
+    const cleanUp: CleanUp = (later, place) => this.resume({ world: later, at: place, reader }, true);
+    const { interactive } = plan.place;
+    if (interactive !== undefined)
+      return { ...plan, opening: output, place: { ...plan.place, interactive: { ...interactive, cleanUp } } };
     let following: CommandLinePlan | undefined;
     const next: CommandLinePlan['next'] = (later, place) => {
       following ??= this.resume({ world: later, at: place, reader });
       return following;
     };
-    return { ...plan, opening: output, next };
+    return { ...plan, opening: output, next, waitFor: plan.waitFor && { ...plan.waitFor, cleanUp } };
   }
 
   /** Sends a value to the window. Objects are held back, so that they can share a table. */
@@ -146,7 +158,7 @@ export class Runtime {
 
   private *pause(spanMs: number, isDone: (world: World) => boolean = () => false): Task {
     const until = this.context.world.now + spanMs;
-    if (until - this.startedAt > MAX_DURATION_MS) throw createFatalError('tooSlow');
+    if (spanMs > this.remainingMs) throw createFatalError('tooSlow');
     const waitFor = {
       timeoutMs: spanMs,
       done: (world: World) => world.now >= until || isDone(world),

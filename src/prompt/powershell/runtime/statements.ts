@@ -10,12 +10,13 @@ import {
   findError,
   Jump,
   recordError,
+  redirectTo,
   runWithItem,
   writeError,
 } from './context.ts';
 import { assign, descend, evaluate, evaluateOperand, operate } from './expressions.ts';
 import { runPipeline } from './pipelines.ts';
-import type { Task, Work } from './runtime.ts';
+import { Interruption, type Task, type Work } from './runtime.ts';
 
 type Node<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 
@@ -97,7 +98,13 @@ function* runTry(context: Context, node: Node<'try'>): Task {
   try {
     yield* runHandlers(context, node);
   } catch (error) {
-    if (error instanceof Jump || (error instanceof ScriptError && error.severity !== 'fatal'))
+    // After Ctrl+C, the pipeline has stopped, so only messages such as those of Write-Host still appear.
+    if (error instanceof Interruption)
+      yield* runStatements(
+        redirectTo(context, () => []),
+        node.cleanup,
+      );
+    else if (error instanceof Jump || (error instanceof ScriptError && error.severity !== 'fatal'))
       yield* runStatements(context, node.cleanup);
     throw error;
   }

@@ -108,7 +108,10 @@ const typeAliases = new Map(
 export function normalizeType(typed: string): string {
   const name = typed
     .toLowerCase()
-    .replace(/^(?:system\.)?(?:collections\.(?:generic\.)?|management\.automation\.)?/, '');
+    .replace(
+      /^(?:system\.)?(?:collections\.(?:generic\.)?|management\.automation\.|security\.|microsoft\.failoverclusters\.powershell\.)?/,
+      '',
+    );
   return typeAliases.get(name) ?? name.replace(/^list\[.*]$/, 'list');
 }
 
@@ -129,6 +132,12 @@ const toCustomObject = (hash: PsHash): PsObject =>
     hash.list().map(([key, value]) => [toText(key), hash.hasNoOutput(key) ? undefined : value]),
   );
 
+/** No simulated command creates a value of such a type, but a parameter can declare it and stay null. */
+const requireNull = (type: string) => (value: Value) => {
+  if (value !== null) throw notSimulated(`[${type}]`);
+  return value;
+};
+
 const converters = new Map<string, (value: Value) => Value>(
   Object.entries({
     string: (value: Value) => toText(value),
@@ -148,6 +157,13 @@ const converters = new Map<string, (value: Value) => Value>(
     },
     scriptblock: requireType('ScriptBlock'),
     pscustomobject: (value: Value) => (isKind(value, 'hash') ? toCustomObject(value) : value),
+    pscredential: requireNull('PSCredential'),
+    securestring: requireNull('SecureString'),
+    cimsession: requireNull('CimSession'),
+    cluster: requireType('Cluster'),
+    clusternode: requireType('ClusterNode'),
+    clustergroup: requireType('ClusterGroup'),
+    clusterresource: requireType('ClusterResource'),
     psobject: (value: Value) => value,
     object: (value: Value) => value,
     void: () => null,

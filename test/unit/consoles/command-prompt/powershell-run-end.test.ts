@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest';
 import type { World } from '#domain';
-import { minutes, ms } from '#kernel';
+import { hours, ms } from '#kernel';
 import { powerShell } from '#prompt';
 import {
   completePendingCommand,
@@ -17,7 +17,10 @@ function listErrors(levelId: string, line: string, endWait: (world: World) => Wo
   const { terminal, waiting } = runTerminalLines(session, createTerminal('NODE1', powerShell), [line]);
   const world = endWait(session.frame().world);
   assert(waiting !== null && isWaitOver(waiting, world));
-  const ended: SimCommandTarget = { ...session, frame: () => ({ ...session.frame(), world }) };
+  const ended: SimCommandTarget = {
+    submit: (command) => session.submit(command),
+    frame: () => ({ ...session.frame(), world }),
+  };
   return completePendingCommand(ended, terminal, waiting)
     .terminal.entries.flatMap((entry) => (entry.kind === 'output' ? entry.output : []))
     .filter((item) => 'tone' in item && item.tone === 'error');
@@ -34,7 +37,7 @@ test.each([
   expect(
     listErrors(levelId, line, (world) => ({ ...world, goal: { ...world.goal, outcome: 'won' } })),
   ).toEqual([]);
-  expect(listErrors(levelId, line, (world) => ({ ...world, now: ms(world.now + minutes(30)) }))).not.toEqual(
+  expect(listErrors(levelId, line, (world) => ({ ...world, now: ms(world.now + hours(24)) }))).not.toEqual(
     [],
   );
 });

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { powerShell } from '#prompt';
+import { createTerminal } from '../../../../src/consoles/command-prompt/terminal.ts';
+import { TerminalController } from '../../../../src/consoles/command-prompt/terminal-controller.ts';
+import { startVariant } from '../../../support/level-variants.ts';
+
+function interrupt(line: string) {
+  const controller = new TerminalController(
+    startVariant('70-patch-with-a-drain'),
+    createTerminal('NODE1', powerShell),
+  );
+  controller.enter([line]);
+  controller.interrupt('');
+  const listOutput = () =>
+    controller
+      .get()
+      .terminal.entries.flatMap((entry) => (entry.kind === 'output' ? entry.output : []))
+      .flatMap((item) => (item.kind === 'raw' && item.text !== '^C' ? item.text : []));
+  return { controller, listOutput };
+}
+
+test.each([
+  'Start-Sleep 600',
+  'Read-Host Continue',
+  'Move-ClusterGroup FS1',
+  'icm NODE1, NODE2 { sleep 600 }',
+])('Ctrl+C during %s runs finally, but neither catch nor the rest of the script', (wait) => {
+  const { controller, listOutput } =
+    interrupt(`try { $null = Suspend-ClusterNode NODE1; ${wait}; Write-Host rest }
+      catch { Write-Host caught } finally { 'discarded'; Write-Host (Resume-ClusterNode NODE1).State }; Write-Host after`);
+  expect(listOutput()).toEqual(['Up']);
+  expect(controller.get().waiting).toBeNull();
+});
+
+test('Ctrl+C runs the finally block on each remote computer', () => {
+  const { listOutput } = interrupt(
+    'icm NODE1, NODE2 { try { sleep 600 } finally { Write-Host $env:COMPUTERNAME } }',
+  );
+  expect(listOutput()).toEqual(['NODE1', 'NODE2']);
+});
+
+test('a second Ctrl+C ends a finally block that waits', () => {
+  const { controller, listOutput } = interrupt(
+    'try { try { sleep 9 } finally { sleep 9; Write-Host inner } } finally { Write-Host outer }',
+  );
+  expect(controller.get().waiting).not.toBeNull();
+  controller.interrupt('');
+  expect(listOutput()).toEqual(['outer']);
+});
