@@ -34,6 +34,7 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
   notInExchangeGroup: true,
   signatureChanged: true,
   volumeUnreadable: true,
+  volumeHeld: true,
   checkAborted: true,
   driveLetterTaken: true,
   dnsRecordForeign: true,

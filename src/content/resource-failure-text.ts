@@ -21,6 +21,7 @@ const reasons: readonly string[] = [
   'notInExchangeGroup',
   'signatureChanged',
   'volumeUnreadable',
+  'volumeHeld',
   'checkAborted',
   'driveLetterTaken',
   'dnsRecordForeign',

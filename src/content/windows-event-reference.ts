@@ -92,6 +92,8 @@ const referenceIds = {
   'Service Control Manager 7000': 'V-50',
   'Service Control Manager 7013': 'V-50',
   'Service Control Manager 7038': 'V-50',
+  'Service Control Manager 7041': 'V-87',
+  'ClusSvc 1234': 'V-87',
   'NETLOGON 5719': 'V-53',
   'Disk 11': 'V-55',
   'Disk 15': 'V-55',

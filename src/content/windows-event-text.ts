@@ -102,6 +102,8 @@ const translatedEventIds = {
   1159: 1,
   7036: 1,
   7038: 1,
+  7041: 1,
+  1234: 1,
   5: 1,
   6: 1,
   23: 1,
@@ -227,6 +229,7 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 9519, type: 'exchange.drivePathMissing', text: 'databasePathMissing' },
   { eventId: 1034, type: 'resource.signatureNotFound', text: 'signatureNotFound' },
   { eventId: 1035, type: 'resource.volumeUnreadable', text: 'volumeUnreadable' },
+  { eventId: 1066, type: 'resource.failed', text: 'diskReportedCorrupt' },
   { eventId: 1073, type: 'node.haltedInconsistent', text: 'quorumLogNotOpened' },
   { eventId: 1196, type: 'resource.dnsUpdateRefused', text: 'dnsUpdateRefused' },
   { eventId: 7036, type: 'scanner.started', text: 'scannerStarted' },
@@ -243,6 +246,13 @@ function localizeParam(key: string, value: string | number | boolean, translate:
   if (key === 'backupProblem' || key === 'mountProblem')
     return localizeEnumValue(key, String(value), translate);
   if (key === 'part') return formatPortLabel(String(value), translate);
+  // Event 1234 lists only user rights, not the group membership.
+  if (key === 'rights')
+    return String(value)
+      .split(',')
+      .filter((right) => right !== 'administrator')
+      .map((right) => localizeEnumValue('userRight', right, translate))
+      .join(', ');
   return typeof value === 'boolean' ? String(value) : value;
 }
 

@@ -223,3 +223,33 @@ cases:
       - within: { time: 10m, expect: { group: EVS1, owner: B, state: Online } }
       - fault: { kind: power, node: B }
       - within: { time: 10m, expect: { group: EVS1, owner: A, state: Online } }
+
+  - id: V-87-a-service-pack-names-the-missing-logon-right
+    cites: [V-87]
+    # The offloading fault installs Windows SP2 on B.
+    given: &servicePackOnB { nodes: [A, B, C], longAgo: [{ fault: { kind: offloading, node: B } }] }
+    steps:
+      - userRight: { policy: nodes, right: logOnAsService, account: svc-cluster, granted: false }
+      - reboot: B
+      - reboot: C
+      - wait: 15m
+      - expect: { event: 7041, on: B }
+      - expect: { event: 1234, count: 0 }
+      - expect: { event: 7041, on: C, count: 0 }
+      - expect: { event: 7038, on: C }
+
+  - id: V-87-a-service-pack-checks-the-other-rights-at-startup
+    cites: [V-87, F-26]
+    given: *servicePackOnB
+    steps:
+      - userRight: { node: B, right: actAsSystem, account: svc-cluster, granted: false }
+      - userRight: { node: C, right: actAsSystem, account: svc-cluster, granted: false }
+      - reboot: B
+      - reboot: C
+      - wait: 15m
+      - expect: { node: B, service: Stopped }
+      - expect: { event: 1234, source: ClusSvc, on: B }
+      - expect: { node: C, state: Up }
+      - userRight: { node: B, right: actAsSystem, account: svc-cluster, granted: true }
+      - startService: B
+      - within: { time: 5m, expect: { node: B, state: Up } }

@@ -231,3 +231,14 @@ cases:
       - run: Get-ClusterResource 'Name (FS1)' | Set-ClusterParameter Name FS2; Move-ClusterGroup FS1 B
       - wait: 1h
       - expect: { lostUserMinutes: { evs: FS1 }, atLeast: 1000 }
+
+  - id: WS-59-two-adapters-in-one-subnet-are-one-network
+    cites: [WS-59]
+    given: { nodes: [A, B], quorum: { kind: dynamic, witness: share } }
+    steps:
+      - connection: { node: A, network: private, address: 10.1.0.81, mask: 255.255.0.0 }
+      - connection: { node: B, network: private, address: 10.1.0.82, mask: 255.255.0.0 }
+      - wait: 5m
+      - run:
+          line: Test-Cluster -Include Network *> $null; @(Get-Content C:\Windows\Cluster\Reports\Validation-1.txt | Select-String 'Network. Warning').Count
+          prints: "1"

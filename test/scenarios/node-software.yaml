@@ -265,3 +265,14 @@ cases:
       - expect: { node: C, stateNot: Up }
       - heal: *sharesBlocked
       - within: { time: 20m, expect: { node: C, state: Up } }
+
+  - id: K-53-a-held-quorum-disk-fails-on-its-new-owner
+    cites: [K-53, K-1]
+    given: *scannerOnA
+    steps:
+      - *moveQuorum
+      - within: { time: 2m, expect: { resource: "Disk Q:", state: Failed } }
+      - expect: { event: 1066, source: ClusSvc, on: B }
+      - expect: { event: 1035, source: ClusSvc, on: B }
+      - within: { time: 5m, expect: { group: Cluster Group, state: Online, owner: A } }
+      - expect: { event: 1066, on: A, count: 0 }

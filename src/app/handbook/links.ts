@@ -146,7 +146,12 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   resource: ['ClusSvc 1024', 'ClusSvc 1053', 'ClusSvc 1055'],
   'resource-monitor': ['ClusSvc 1146'],
   failback: ['ClusSvc 1154'],
-  'service-account': ['Service Control Manager 7000', 'Service Control Manager 7038'],
+  'service-account': [
+    'Service Control Manager 7000',
+    'Service Control Manager 7038',
+    'Service Control Manager 7041',
+    'ClusSvc 1234',
+  ],
   'log-drive': ['ESE 428', 'ESE 482', 'Srv 2013'],
   'storage-groups': [
     'MSExchangeIS 9518',

@@ -34,8 +34,8 @@ export interface ClusterEvents {
   'node.haltedInconsistent': { node: string };
   /** The Cluster service could not log on: V-50 (7000, 7013), V-53 (5719). */
   'service.logonFailed': { node: string; wrongPassword: boolean };
-  /** The service account lacks required rights (F-26, L-47, L-48). Logged as V-50 (7000). */
-  'service.rightsMissing': { node: string; account: string; rights: string };
+  /** The service account lacks required rights (F-26, L-47, L-48). Logged as V-50 (7000), and V-87 if `namesRights`. */
+  'service.rightsMissing': { node: string; account: string; rights: string; namesRights?: boolean };
   /** The watchdog terminated an unresponsive Cluster service (N-34, N-36). */
   'service.hung': { node: string };
   /** The Cluster service could not open CLUSDB: V-22 (1057). */

@@ -33,6 +33,7 @@ export const statusByFailureReason: Readonly<Record<string, number>> = {
   notInExchangeGroup: 5,
   signatureChanged: 2,
   volumeUnreadable: 1005,
+  volumeHeld: 87,
   checkAborted: 1392,
   driveLetterTaken: 3,
   dnsRecordForeign: 9005,

@@ -34,6 +34,12 @@ const serviceStateChange = { eventId: 7036, ...controlManager, ...information, .
 const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean =>
   rights.split(',').includes('logOnAsService');
 
+/** Whether the service logged on, and then found that its account lacks a user right. */
+const failsRightsCheck = (data: LogData<'service.rightsMissing'>): boolean =>
+  data.namesRights === true && !lacksLogonRight(data) && data.rights !== 'administrator';
+
+const isVolumeHeld = ({ reason }: LogData<'resource.failed'>): boolean => reason === 'volumeHeld';
+
 type ObjectFailure = LogData<'resource.computerObjectUnusable'>;
 
 const objectFailure = { ...cluster, ...onNode, status: (data: ObjectFailure) => failureStatus(data.problem) };
@@ -133,7 +139,23 @@ const catalog = {
     },
   ],
   'service.rightsMissing': [
-    { eventId: 7038, ...controlManager, ...error, ...onNode, status: 1385, when: lacksLogonRight }, // [GK]
+    {
+      eventId: 7038,
+      ...controlManager,
+      ...error,
+      ...onNode,
+      status: 1385,
+      when: (data) => lacksLogonRight(data) && !data.namesRights,
+    }, // [GK]
+    {
+      eventId: 7041,
+      ...controlManager,
+      ...error,
+      ...onNode,
+      status: 1385,
+      when: (data) => lacksLogonRight(data) && data.namesRights === true,
+    }, // V-87
+    { eventId: 1234, ...cluster, ...error, ...onNode, status: 1314, when: failsRightsCheck }, // V-87
     { eventId: 7000, ...controlManager, ...error, ...onNode, status: missingRightsStatus }, // V-50
   ],
   'service.accountBlocked': [
@@ -211,7 +233,11 @@ const catalog = {
     { eventId: 15, source: 'Disk', log: 'System', ...error, ...onNode, status: 21 }, // V-55
     { eventId: 1038, ...cluster, ...error, ...onNode, status: 21 }, // V-12
   ],
-  'resource.failed': [{ eventId: 1069, ...cluster, ...error, ...onNode }], // V-25
+  'resource.failed': [
+    { eventId: 1066, ...cluster, ...error, ...onNode, when: isVolumeHeld }, // K-53
+    { eventId: 1035, ...cluster, ...error, ...onNode, status: 87, when: isVolumeHeld }, // K-53
+    { eventId: 1069, ...cluster, ...error, ...onNode }, // V-25
+  ],
   'resource.timedOut': [{ eventId: 1145, ...cluster, ...error, ...onNode, status: 1460 }], // V-39
   'resource.duplicateAddress': [
     { eventId: 1049, ...cluster, ...error, ...onNode, status: 5057 }, // V-16

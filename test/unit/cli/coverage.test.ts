@@ -67,7 +67,7 @@ describe('coverage', async () => {
       const numbers = Array.from({ length: last }, (_, index) => `${letter}-${index + 1}`);
       expect(list.map(({ id }) => id)).toEqual(expect.arrayContaining(numbers));
     }
-    expect(list).toHaveLength(1113);
+    expect(list).toHaveLength(1114);
   });
 
   it('finds citations in scenario names, cites fields and test titles', () => {
@@ -89,7 +89,7 @@ describe('coverage', async () => {
     const { code, out, errors } = await sim();
     expect([code, errors]).toEqual([missing.length === 0 ? 0 : 1, '']);
     for (const { id } of missing) expect(out.split('\n').at(-1)?.split(' ')).toContain(id);
-    expect(out).toMatch(/^all +1113 +\d+ +\d+ +\d+$/m);
+    expect(out).toMatch(/^all +1114 +\d+ +\d+ +\d+$/m);
   });
 
   it('distinguishes tested, exempt and missing facts', () => {

@@ -6,6 +6,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { listAgreedMemberIds } from '../connectivity.ts';
 import { isBuiltInGroup } from '../dynamic-quorum/state.ts';
+import { quorumResource } from '../members.ts';
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { listGroupResources } from '../resources/resources.ts';
 import { groupState, isRunningAsClusterMember, resourceState } from '../states.ts';
@@ -122,12 +123,14 @@ function transfer(tx: Tx, group: Group, wanted: NodeId): void {
   const isAvailable = listFailoverTargets(tx.world, group).includes(wanted);
   const target = isAvailable ? wanted : pickFailoverTarget(tx, group, 'bestPossible');
   if (target === null) return;
-  if (isQuorumDiskHeld(tx.world, group)) {
-    // The target cannot open the quorum log, so it halts, and the group comes back online where it was (K-1).
-    tx.emit('node.haltedInconsistent', target, { node: nameOf(tx.world, target) }, 'error');
-    tx.ask(clusterServiceChartId(target), { type: 'CRASH' });
-  } else changeGroupOwner(tx, group, target);
+  const heldDisk = isQuorumDiskHeld(tx.world, group) ? quorumResource(tx.world) : undefined;
+  changeGroupOwner(tx, group, target);
+  if (heldDisk !== undefined)
+    tx.schedule(resourceChartId(heldDisk.id), { type: 'FAIL', reason: 'volumeHeld' }, HELD_DISK_FAILURE_MS); // K-53
 }
+
+/** How soon a held disk fails on its new owner, which is before it could come online [SIM]. */
+const HELD_DISK_FAILURE_MS = 1_000;
 
 /** Whether a filter driver keeps the quorum disk open. It lets go when the Cluster service stops [SIM] (K-1). */
 const isQuorumDiskHeld = (world: World, group: Group): boolean =>

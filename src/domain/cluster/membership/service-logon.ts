@@ -25,12 +25,17 @@ export function isServicePasswordRejected(world: World, node: ComputerNode): boo
   return node.servicePasswordStale || findClusterServiceAccount(world)?.mustChangePassword === true;
 }
 
+/** Whether Windows checks and names the account's rights when the service starts, as it does from SP1 on (V-87). */
+const checksRightsAtStart = ({ servicePack }: ComputerNode): boolean => servicePack !== undefined;
+
 /**
- * Lists the missing rights that prevent the service from starting (F-26, L-47, L-48). "Act as part of the
- * operating system" is excluded, because only Network Name resources need it.
+ * Lists the missing rights that prevent the service from starting (F-26, L-47, L-48). Before SP1, only Network
+ * Name resources need "Act as part of the operating system".
  */
 export function missingStartupRights(world: World, node: ComputerNode): readonly string[] {
-  const rights = missingClusterServiceRights(world, node).filter((right) => right !== 'actAsSystem');
+  const rights = missingClusterServiceRights(world, node).filter(
+    (right) => right !== 'actAsSystem' || checksRightsAtStart(node),
+  );
   return isServiceAccountLocalAdmin(world, node) ? rights : ['administrator', ...rights];
 }
 
@@ -55,6 +60,11 @@ export function reportLogonFailure(tx: Tx, row: ComputerNode): void {
   const missing = missingStartupRights(world, row);
   if (isAnswered && state !== null) tx.emit('service.accountBlocked', row.id, { ...names, state }, 'error');
   else if (isAnswered && !wrongPassword && missing.length > 0)
-    tx.emit('service.rightsMissing', row.id, { ...names, rights: missing.join(',') }, 'error');
+    tx.emit(
+      'service.rightsMissing',
+      row.id,
+      { ...names, rights: missing.join(','), ...(checksRightsAtStart(row) ? { namesRights: true } : {}) },
+      'error',
+    );
   else tx.emit('service.logonFailed', row.id, { node: row.name, wrongPassword }, 'error');
 }

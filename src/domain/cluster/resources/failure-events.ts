@@ -1,3 +1,4 @@
+import { clusterServiceChartId } from '../../core/charts.ts';
 import type { NodeId, ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -75,6 +76,12 @@ const reports: Readonly<Record<string, Report>> = {
       'error',
     ),
   volumeUnreadable: (tx, { id }, names) => tx.emit('resource.volumeUnreadable', id, { ...names }, 'error'),
+  // The new owner of a held quorum disk cannot open the quorum log, so it halts (K-1).
+  volumeHeld: (tx, { group }, { node }) => {
+    const { owner } = tx.get('group', group);
+    tx.emit('node.haltedInconsistent', owner, { node }, 'error');
+    tx.ask(clusterServiceChartId(owner), { type: 'CRASH' });
+  },
   driveLetterTaken: (tx, { id }, names) => tx.emit('exchange.drivePathMissing', id, { ...names }, 'error'),
   reservationLost: (tx, { id }, names) => tx.emit('resource.reservationLost', id, { ...names }, 'error'),
 };

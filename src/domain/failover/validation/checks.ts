@@ -77,9 +77,10 @@ function checkCommunication(world: World, node: ComputerNode, other: ComputerNod
     if (peers.length === 0) return [];
     const subnet = networkAddress(nic.address, nic.mask);
     const isSplit = isSplitByInjectedPartition(world, node.id, other.id, { subnet });
-    return { nic, works: !isSplit && peers.some((peer) => nicsReachEachOther(world, nic, peer)) };
+    return { nic, subnet, works: !isSplit && peers.some((peer) => nicsReachEachOther(world, nic, peer)) };
   });
-  const working = paths.filter(({ works }) => works).length;
+  // Adapters in the same subnet form only one cluster network.
+  const working = new Set(paths.flatMap(({ subnet, works }) => (works ? subnet : []))).size;
   return [
     ...paths.flatMap(({ nic, works }) =>
       reportIf(!works, 'networkBroken', { ...params, connection: nic.name }),
