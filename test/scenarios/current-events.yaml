@@ -12,7 +12,7 @@ cases:
       - fault: { kind: firewall, between: [[A], [B]], blocks: [heartbeat] }
       - powerOn: A
       - never: { for: 10m, expect: { node: A, state: Up } }
-      - expect: { event: 1652, on: A, about: B, count: 1 }
+      - expect: { event: 1652, on: A, about: B, count: 8 }
       - expect: { event: 5398, count: 0 }
       - heal: { kind: firewall }
       - within: { time: 1m, expect: { node: A, state: Up } }
@@ -51,9 +51,9 @@ cases:
       - wait: 5m
       - fault: { kind: hang, node: B }
       - wait: 1h
-      - expect: { event: 1653, on: A, count: 1 }
-      - expect: { event: 1573, on: A, count: 1 }
-      - expect: { event: 5398, on: A, count: 1 }
+      - expect: { event: 1653, on: A, count: 58 }
+      - expect: { event: 1573, on: A, count: 58 }
+      - expect: { event: 5398, on: A, count: 58 }
       # A new reason is logged, although the node has been waiting all along.
       - fault: { kind: firewall, blocks: [3343] }
       - reboot: B
@@ -104,3 +104,33 @@ cases:
       - wait: 1m
       - expect: { event: 27, source: e1iexpress, on: B, count: 1 }
       - expect: { event: 4202, on: B, count: 0 }
+
+  - id: WS-3-a-waiting-node-repeats-only-its-current-reasons
+    cites: [WS-3, WS-35]
+    given: { nodes: [A, B, C, D, E], quorum: { kind: dynamic } }
+    steps:
+      - run: Stop-Cluster -Force
+      - wait: 5m
+      - startService: A
+      - wait: 630s
+      - expect: { event: 1653, on: A, count: 10 }
+      - expect: { event: 5398, on: A, count: 10 }
+      # A now reaches another node, but two votes are still too few.
+      - startService: B
+      - wait: 270s
+      - expect: { event: 1653, on: A, count: 10 }
+      - expect: { event: 5398, on: A, count: 15 }
+      - startService: C
+      - within: { time: 30s, expect: { node: A, state: Up } }
+      - wait: 1h
+      - expect: { event: 5398, on: A, count: 15 }
+
+  - id: WS-3-a-long-wait-keeps-the-first-entry-and-the-latest-repeats
+    cites: [WS-3]
+    given: { nodes: [A, B, C], quorum: { kind: dynamic } }
+    steps:
+      - run: Stop-Cluster -Force
+      - wait: 5m
+      - startService: A
+      - wait: 20d
+      - expect: { event: 1653, on: A, count: 501 }

@@ -73,7 +73,7 @@ cases:
       - powerOn: B
       - wait: 10m
       - expect: { quorum: {}, held: false }
-      - expect: { event: 1561, on: B, count: 1 }
+      - expect: { event: 1561, on: B, count: 9 }
       - powerOn: A
       - wait: 5m
       - expect: { node: B, state: Up }

@@ -179,3 +179,14 @@ cases:
       - move: { group: EVS2, to: B }
       - wait: 15m
       - expect: { complaint: slow, is: false }
+
+  - id: F2-31-the-store-warns-every-hour-until-its-node-restarts
+    cites: [F2-31]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
+    steps:
+      - fault: { kind: memoryFragmented }
+      - wait: 150m
+      - reboot: B
+      - wait: 3h
+      - expect: { event: 9582, on: A, count: 6 }
+      - expect: { event: 9582, on: B, count: 3 }

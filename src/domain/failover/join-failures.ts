@@ -1,4 +1,4 @@
-import { seconds } from '#kernel';
+import { hashOf, seconds } from '#kernel';
 import { canExchangeHeartbeats, listOperationalMemberIds } from '../cluster/connectivity.ts';
 import { listQuorumSides } from '../cluster/dynamic-quorum/majority.ts';
 import { getDynamicQuorum, isWaitingForQuorum } from '../cluster/dynamic-quorum/state.ts';
@@ -6,7 +6,8 @@ import { countNeededVotes } from '../cluster/dynamic-quorum/vote-table.ts';
 import { isJoinBarred } from '../cluster/membership/join-barriers.ts';
 import { nameOf, reportClockSkew } from '../cluster/membership/start-failures.ts';
 import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
-import type { DomainEventType } from '../core/event-types.ts';
+import type { DomainEvent } from '../core/domain-event.ts';
+import type { DomainEventDataByType } from '../core/event-types.ts';
 import type { NodeId } from '../core/ids.ts';
 import { isBlockedByFirewall } from '../core/network-environment.ts';
 import type { Tx } from '../core/tx.ts';
@@ -16,30 +17,39 @@ import { listClusterNodes } from '../windows/computers.ts';
 /** How long a node waits before it logs why it has not joined [SIM]. */
 export const JOIN_TIMEOUT_MS = seconds(60);
 
-/** Lists the types of the events that the node has logged while waiting, or returns null before the timeout. */
-function listLoggedFailures({ events, now }: World, node: NodeId): readonly DomainEventType[] | null {
+const joinFailureTypes = [
+  'node.connectionFailed',
+  'node.cannotReachMembers',
+  'node.joinFailed',
+  'node.tooFewVotes',
+] as const;
+
+/** A reason why a node is waiting, as the event that reports it. */
+type JoinFailure = {
+  [T in (typeof joinFailureTypes)[number]]: { readonly type: T; readonly data: DomainEventDataByType[T] };
+}[(typeof joinFailureTypes)[number]];
+
+/** Lists the failures that the node last reported together while waiting, or returns null before the timeout. */
+function listLastReport({ events, now }: World, node: NodeId): readonly DomainEvent[] | null {
   const start = events.findLastIndex(({ type, subject }) => type === 'node.stateChanged' && subject === node);
   if (now - (events[start]?.at ?? now) < JOIN_TIMEOUT_MS) return null;
-  return events.slice(start).flatMap(({ type, subject }) => (subject === node ? type : []));
+  const logged = events
+    .slice(start)
+    .filter(({ type, subject }) => subject === node && joinFailureTypes.some((one) => one === type));
+  return logged.filter(({ at }) => at === logged.at(-1)?.at);
 }
 
-/** Logs that the node can neither reach a running cluster nor form one (WS-35). */
-function reportVotes(tx: Tx, node: NodeId): void {
-  const { world } = tx;
+/** Reports that the node can neither reach a running cluster nor form one (WS-35). */
+function listVoteFailures(world: World, node: NodeId): readonly JoinFailure[] {
   const side = listQuorumSides(world).find(({ nodes }) => nodes.includes(node));
-  if (side === undefined || side.hasQuorum) return;
+  if (side === undefined || side.hasQuorum) return [];
   const { votes } = getDynamicQuorum(world);
   const lacksWitness = votes.hasWitness && !side.holdsWitness && listOperationalMemberIds(world).length === 0;
   const counts = { present: side.votes, needed: countNeededVotes(votes) };
-  tx.emit('node.tooFewVotes', node, { node: nameOf(world, node), ...counts, lacksWitness }, 'error');
+  return [{ type: 'node.tooFewVotes', data: { node: nameOf(world, node), ...counts, lacksWitness } }];
 }
 
-/** Logs why a node is still waiting (WS-3). A real node repeats these events, but here each is logged once [SIM]. */
-export function reportJoinFailure(tx: Tx, node: NodeId): void {
-  const { world } = tx;
-  const isWaiting = chartStatePath(world, clusterServiceChartId(node)) === 'waitingForQuorum';
-  const logged = isWaiting ? listLoggedFailures(world, node) : null;
-  if (logged === null) return;
+function listJoinFailures(world: World, node: NodeId): readonly JoinFailure[] {
   const members = listOperationalMemberIds(world);
   const others = listClusterNodes(world).flatMap(({ id }) => (id === node ? [] : id));
   const running = others.filter((other) => members.includes(other) || isWaitingForQuorum(world, other));
@@ -52,15 +62,28 @@ export function reportJoinFailure(tx: Tx, node: NodeId): void {
   );
   const hasSponsor = reached.some((other) => members.includes(other));
   const data = { node: nameOf(world, node) };
+  const votes = hasSponsor ? [] : listVoteFailures(world, node);
   if (blocked.length > 0) {
     const nodes = blocked.map((other) => nameOf(world, other)).join(', ');
-    if (!logged.includes('node.connectionFailed'))
-      tx.emit('node.connectionFailed', node, { ...data, nodes }, 'error');
-  } else if (reached.length === 0 && others.length > 0) {
-    if (!logged.includes('node.cannotReachMembers')) tx.emit('node.cannotReachMembers', node, data, 'error');
-  } else if (hasSponsor && isJoinBarred(world, node) && !logged.includes('node.joinFailed')) {
-    reportClockSkew(tx, node);
-    tx.emit('node.joinFailed', node, data, 'error');
+    return [{ type: 'node.connectionFailed', data: { ...data, nodes } }, ...votes];
   }
-  if (!hasSponsor && !logged.includes('node.tooFewVotes')) reportVotes(tx, node);
+  if (reached.length === 0 && others.length > 0) return [{ type: 'node.cannotReachMembers', data }, ...votes];
+  return hasSponsor && isJoinBarred(world, node) ? [{ type: 'node.joinFailed', data }] : votes;
+}
+
+/** Logs why a node is still waiting (WS-3), whenever the reasons change. `listOccurrences` derives the repeats. */
+export function reportJoinFailure(tx: Tx, node: NodeId): void {
+  const { world } = tx;
+  const isWaiting = chartStatePath(world, clusterServiceChartId(node)) === 'waitingForQuorum';
+  const logged = isWaiting ? listLastReport(world, node) : null;
+  if (logged === null) return;
+  const failures = listJoinFailures(world, node);
+  const added = failures.filter(
+    ({ type, data }) => !logged.some((one) => one.type === type && hashOf(one.data) === hashOf(data)),
+  );
+  if (added.length === 0 && failures.length === logged.length) return;
+  for (const { type, data } of logged[0]?.at === world.now ? added : failures) {
+    if (type === 'node.joinFailed') reportClockSkew(tx, node);
+    tx.emit(type, node, data, 'error');
+  }
 }

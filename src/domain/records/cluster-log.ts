@@ -18,6 +18,7 @@ import {
 import { ClusterServiceHistoryTracker } from './cluster-service-history-tracker.ts';
 import { LogContext, type LogParams, resolveStatus } from './log-context.ts';
 import { clusterServicePid, sharedMonitorPid } from './process-ids.ts';
+import { listOccurrences, type Occurrence } from './repeated-events.ts';
 import { hasHistoryForRoutineEvents } from './routine-events.ts';
 import { networkRoleCodes, nodeStateCode, resourceStateCode, restartActionCodes } from './state-codes.ts';
 
@@ -80,9 +81,10 @@ export function buildClusterLog(world: World, nodeName: string): ClusterLog {
         found.push(builder.checkpoint(ms(checkpointAt), tracker.starts));
   };
   const context = new LogContext(world);
-  for (const [position, event] of world.events.entries()) {
-    const data = context.read(event, position);
-    writeCheckpointsUntil(event.at);
+  for (const occurrence of listOccurrences(world, node.name)) {
+    const { event } = occurrence;
+    const data = context.read(event, occurrence.index);
+    writeCheckpointsUntil(occurrence.at);
     tracker.before(event);
     builder.learn(event);
     if (tracker.writes) {
@@ -90,7 +92,7 @@ export function buildClusterLog(world: World, nodeName: string): ClusterLog {
       entries.forEach((entry, index) => {
         if (!(entry.when?.(event.data as never) ?? true)) return;
         if (isLoggedOnNode(data, entry, tracker, connections))
-          found.push(builder.line(event, data, entry, index, tracker.starts, connections));
+          found.push(builder.line(occurrence, data, entry, index, tracker.starts, connections));
       });
     }
     tracker.after(event);
@@ -155,7 +157,7 @@ class LogLineBuilder {
   }
 
   line(
-    event: DomainEvent,
+    { event, id, at }: Occurrence,
     data: LogParams,
     entry: AnyEntry,
     index: number,
@@ -170,8 +172,8 @@ class LogLineBuilder {
     const process =
       component === 'resource' ? sharedMonitorPid(node, start, deaths) : clusterServicePid(node, start);
     return {
-      id: `${event.id}.${index}`,
-      at: event.at,
+      id: `${id}.${index}`,
+      at,
       level: entry.level,
       component,
       ...(tag === undefined ? {} : { tag }),

@@ -9,6 +9,7 @@ import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { failoverEvents, toCurrentEvent } from './failover-events.ts';
 import { LogContext, type LogParams, resolveStatus } from './log-context.ts';
+import { listOccurrences, type Occurrence } from './repeated-events.ts';
 import { generateRoutineEvents, type UptimeSpan } from './routine-events.ts';
 import { type WindowsEventSourceAndId, windowsEventCatalog } from './windows-event-catalog.ts';
 import type {
@@ -93,7 +94,7 @@ function isLoggedOnNode(
 }
 
 function toWindowsEvent(
-  event: DomainEvent,
+  { event, id, at }: Occurrence,
   data: LogParams,
   entry: AnyEntry,
   adapters: AdapterNames,
@@ -102,8 +103,8 @@ function toWindowsEvent(
   const connection = adapters.port.get(String(data.port)) ?? adapters.storagePort.get(String(data.port));
   const params = connection === undefined ? data : { ...data, connection };
   return {
-    id: `${event.id}.${idIn2003 ?? eventId}`,
-    at: event.at,
+    id: `${id}.${idIn2003 ?? eventId}`,
+    at,
     log,
     source,
     eventId,
@@ -127,7 +128,8 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
   const context = new LogContext(world);
   let since = world.events[0]?.at ?? world.now;
   const spans: UptimeSpan[] = [];
-  for (const [index, event] of world.events.entries()) {
+  for (const occurrence of listOccurrences(world, node.name)) {
+    const { event, index } = occurrence;
     const data = context.read(event, index);
     const change = runningStateAfter(event, node.name, device);
     const canLog = running || change === true;
@@ -140,7 +142,7 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
     for (const entry of entries as readonly AnyEntry[]) {
       const matches = entry.when?.(data as never) ?? true;
       if (matches && isLoggedOnNode(world, data, entry.loggedOn, node, adapters))
-        found.push(toWindowsEvent(event, data, entry, adapters));
+        found.push(toWindowsEvent(occurrence, data, entry, adapters));
     }
   }
   if (running) spans.push([since, ms(Number.POSITIVE_INFINITY)]);
