@@ -81,3 +81,15 @@ cases:
     steps:
       - fault: { kind: power, node: H2 }
       - within: { time: 10s, expect: { event: 69, source: WLBS, on: H1 } }
+
+  - id: C-8-state-changes-wait-without-a-limit
+    cites: [C-8]
+    given: { nodes: [A, B], groups: [{ name: G1, owner: A, resources: [{ name: R1 }] }] }
+    steps:
+      - set: { resource: R1, behaviour: { onlineAfter: 50s, offlineAfter: 50s } }
+      - run: cluster group G1 /offline && echo done
+      - expect: { group: G1, state: Offline }
+      - run: cluster resource R1 /online && echo done
+      - expect: { resource: R1, state: Online }
+      - run: cluster node B /stop && cluster node B /start && echo done
+      - expect: { node: B, state: Up }

@@ -158,7 +158,7 @@ function issueAndWait(
   name: string,
   fields: CommandFields | readonly CommandFields[],
   opening: ProgressMessage,
-  defaultWaitMs = 0,
+  defaultWaitMs: number | null = null,
 ): ProgramResponse {
   const row = findGroupByName(call.world, name);
   const settled = (world: World): boolean => {
@@ -173,13 +173,13 @@ function issueAndWait(
     getOutput: (world) => [
       ...groupStatusOutput(world, name),
       // The table can still name the previous owner, which looks like a failed move.
-      ...(wait !== null && !waitWasAsked && !settled(world) && call.at.isUnattended !== true
+      ...(defaultWaitMs !== null && !waitWasAsked && !settled(world) && call.at.isUnattended !== true
         ? [blankLine, messageLine('group.stillMoving')]
         : []),
     ],
     getFailureCode: (world) => {
       const group = row === undefined ? undefined : world.entities.group[row.id];
-      const waited = wait !== null && group !== undefined && settled(world);
+      const waited = group !== undefined && settled(world);
       return waited && opening !== 'takingOffline' && groupState(world, group) === 'Failed' ? 5038 : null;
     },
   });

@@ -18,7 +18,7 @@ import {
 import type { PromptMessageKey } from '../text-keys.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, nodeTable } from './listings.ts';
-import { hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import type { SubcommandCall, SubcommandSpec } from './options.ts';
 import { type PropertySpec, storedDword, storedString } from './properties.ts';
 import { getOrSetProperties, propertyOptions } from './property-commands.ts';
 import { parseWaitOption } from './waits.ts';
@@ -167,7 +167,7 @@ function controlService(
     ...parseWaitOption(call, (world) => isClusterServiceSettled(world, node)),
     getOutput: (world) => [blankLine, nodeTable(world, node === undefined ? [] : [node])],
     getFailureCode: (world) => {
-      const waited = hasOption(call, 'wait') && node !== undefined && isClusterServiceSettled(world, node);
+      const waited = node !== undefined && isClusterServiceSettled(world, node);
       return waited && starts && nodeState(world, node.id) === 'Down' ? 1067 : null;
     },
   });

@@ -240,7 +240,7 @@ function issueAndWait(
   };
   const { wait, waitWasAsked } = parseWaitOption(call, (world) => !pending.includes(stateIn(world)));
   // If the failure triggers a group failover, the wait ends with the resource offline.
-  const failedStates = waitWasAsked ? ['Failed', 'Offline'] : ['Failed'];
+  const failedStates = ['Failed', 'Offline'];
   return commandResponse({
     commands: [{ type, resource }],
     opening: [

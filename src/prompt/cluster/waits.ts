@@ -7,15 +7,14 @@ export const DEFAULT_MOVE_WAIT_MS = 20_000;
 
 /**
  * Interprets `/wait[:seconds]`. A bare `/wait` has no timeout. Without the option, the timeout is
- * `defaultMs`, where 0 means no wait.
+ * `defaultMs`, and only `/moveto` has one (C-8).
  */
 export function parseWaitOption(
   call: SubcommandCall,
   done: (world: World) => boolean,
-  defaultMs = 0,
-): { readonly wait: PromptWait | null; readonly waitWasAsked: boolean } {
-  if (!hasOption(call, 'wait'))
-    return { wait: defaultMs === 0 ? null : { timeoutMs: defaultMs, done }, waitWasAsked: false };
+  defaultMs: number | null = null,
+): { readonly wait: PromptWait; readonly waitWasAsked: boolean } {
+  if (!hasOption(call, 'wait')) return { wait: { timeoutMs: defaultMs, done }, waitWasAsked: false };
   const seconds = getOptionValue(call, 'wait');
   return {
     wait: { timeoutMs: seconds === undefined ? null : Number(seconds) * 1000, done },
