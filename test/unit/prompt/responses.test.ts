@@ -332,7 +332,7 @@ describe('waiting for commands', () => {
     expect(waitOf('cluster group EVS1 /moveto:NODE2')).toBe(20_000);
     expect(waitOf('cluster group EVS1 /moveto:NODE2 /wait:1')).toBe(1_000);
     expect(waitOf('cluster group EVS1 /moveto:NODE2 /wait')).toBeNull();
-    expect(waitOf('cluster group EVS1 /offline')).toBeUndefined();
+    expect(waitOf('cluster group EVS1 /offline')).toBeNull();
   });
 
   test('returns 997 on timeout and otherwise shows the final state', () => {
