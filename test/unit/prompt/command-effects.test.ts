@@ -40,11 +40,11 @@ function observe(lines: readonly string[], readBack?: string, lab = lines.at(-1)
 function expectEffect(example: Example | undefined, toControl = (_line: string) => ''): void {
   if (example === undefined)
     throw new Error('Add an example that shows the effect, or mark it as not simulated.');
-  const [typed, shows, readBack] = example;
+  const [typed, shows, readBack, expectedCode = 0] = example;
   const lines = [typed].flat();
   const line = lines.at(-1) ?? '';
   const { exitCode, text, evidence } = observe(lines, readBack);
-  expect(exitCode, text).toBe(0);
+  expect(exitCode, text).toBe(expectedCode);
   expect(evidence).toMatch(shows);
   expect(observe([...lines.slice(0, -1), toControl(line)], readBack, line).evidence).not.toMatch(shows);
 }

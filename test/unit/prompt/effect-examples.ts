@@ -4,7 +4,12 @@ import type { ClusterObjectType } from '../../../src/prompt/cluster/cluster-comm
  * A command line, and the evidence of its effect. Setup lines can precede the command. If there is a second
  * command line, it reads the effect back. Otherwise, the effect is the command's own output.
  */
-export type Example = readonly [lines: string | readonly string[], shows: RegExp, readBack?: string];
+export type Example = readonly [
+  lines: string | readonly string[],
+  shows: RegExp,
+  readBack?: string | undefined,
+  exitCode?: number,
+];
 
 export type Examples = Readonly<Record<string, Example>>;
 
@@ -80,7 +85,7 @@ const node: Examples = {
     'cluster node NODE2 /start /wait',
   ],
   listInterfaces: ['cluster node NODE2 /listint', /NODE2 +Public/],
-  wait: [['cluster node NODE2 /stop', 'cluster node NODE2 /start /wait'], /NODE2 +2 Up/],
+  wait: [['cluster node NODE2 /stop', 'cluster node NODE2 /start /wait:1'], /error 997/, undefined, 997],
 };
 
 const group: Examples = {
@@ -99,7 +104,7 @@ const group: Examples = {
   offline: ['cluster group EVS1 /offline', /EVS1 +NODE1 +Offline/, 'cluster group'],
   listOwners: ['cluster group EVS1 /listowners', /preferred owners/],
   setOwners: ['cluster group EVS1 /setowners:NODE2', /NODE2/, 'cluster group EVS1 /listowners'],
-  wait: ['cluster group EVS1 /offline /wait', /NODE1 +Offline/],
+  wait: ['cluster group EVS1 /offline /wait:1', /NODE1 +Pending/, undefined, 997],
 };
 
 const APP = 'cluster res App';
@@ -156,7 +161,7 @@ const resource: Examples = {
   online: [['cluster res MSDTC /offline', 'cluster res MSDTC /online'], /Online/, 'cluster res MSDTC'],
   offline: ['cluster res MSDTC /offline', /Offline/, 'cluster res MSDTC'],
   maint: ['cluster res "Disk S:" /maint:on', /Maintenance/, 'cluster res'],
-  wait: ['cluster res "SA (EVS1)" /offline /wait', /Offline$/],
+  wait: ['cluster res "SA (EVS1)" /offline /wait:1', /Offline Pending$/, undefined, 997],
 };
 
 const NEW_TYPE = 'cluster restype Tape /create /dll:tape.dll';
