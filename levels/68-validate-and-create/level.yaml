@@ -12,7 +12,7 @@ certification: [server-plus.availability]
 examLab: false
 coach: offered
 teamLab: true
-tools: [powershell]
+tools: [failover-cluster-manager, powershell]
 
 devices:
   - { name: LAN-SW1, model: lan-switch-16, rack: A, unit: 15, on: true, uplink: true }

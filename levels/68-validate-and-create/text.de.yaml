@@ -1,6 +1,6 @@
 title: Einen Cluster validieren und erstellen
 summary: >-
-  Prüfen Sie zwei neue Server, beheben Sie den gefundenen Fehler und richten Sie mit PowerShell einen
+  Prüfen Sie zwei neue Server, beheben Sie den gefundenen Fehler und richten Sie einen
   Clusterdateiserver ein.
 briefing:
   - >-
@@ -22,7 +22,8 @@ briefing:
   - >-
     Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Sie benötigen `Test-Cluster`,
     `New-Cluster`, `Add-ClusterFileServerRole` und `Move-ClusterGroup`. Die Tabulatortaste vervollständigt
-    Namen, und `Get-Help` erklärt jedes Cmdlet.
+    Namen, und `Get-Help` erklärt jedes Cmdlet. Sie können auch alles im Failovercluster-Manager auf dem
+    Bildschirm von PC-ADMIN erledigen.
 objectives:
   validate:
     title: Validierung ohne Warnungen bestehen

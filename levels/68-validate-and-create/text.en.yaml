@@ -1,7 +1,6 @@
 title: Validate and create a cluster
 summary: >-
-  Test two new servers, correct the problem that validation finds, and build a clustered file server in
-  PowerShell.
+  Test two new servers, correct the problem that validation finds, and build a clustered file server.
 briefing:
   - >-
     Situation: An architecture firm needs a reliable file server for 300 users. A contractor has installed two
@@ -20,7 +19,7 @@ briefing:
   - >-
     Tools: Select a server’s screen to use PowerShell. You need `Test-Cluster`, `New-Cluster`,
     `Add-ClusterFileServerRole` and `Move-ClusterGroup`. The Tab key completes names, and `Get-Help` explains
-    each cmdlet.
+    each cmdlet. You can also do everything in Failover Cluster Manager, on the screen of PC-ADMIN.
 objectives:
   validate:
     title: Pass validation without warnings

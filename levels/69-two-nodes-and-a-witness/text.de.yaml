@@ -20,7 +20,8 @@ briefing:
     müssen ihn wieder in Betrieb nehmen.
   - >-
     Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
-    vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet.
+    vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet. Auch der Failovercluster-Manager auf PC-ADMIN
+    zeigt unter „Knoten“ die Stimmen und hat einen Quorum-Assistenten.
 information:
   - label: Zeugenfreigabe
     value: \\DC1\witness

@@ -17,7 +17,8 @@ briefing:
     cluster.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
-    each cmdlet.
+    each cmdlet. Failover Cluster Manager on PC-ADMIN also shows the votes, under Nodes, and has a quorum
+    wizard.
 information:
   - label: Witness share
     value: \\DC1\witness

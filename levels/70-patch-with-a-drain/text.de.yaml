@@ -16,7 +16,8 @@ briefing:
     Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode -Drain`, `Restart-Computer` und
     `Resume-ClusterNode`. Mit `-Wait` meldet der Rollenausgleich, wenn eine Rolle nicht wechseln kann. Führen
     Sie `wusa` am Bildschirm des Knotens aus, den Sie aktualisieren. Ohne `/norestart` startet `wusa /quiet`
-    den Knoten neu.
+    den Knoten neu. Oder verwenden Sie im Failovercluster-Manager auf PC-ADMIN unter „Knoten“ die Befehle
+    „Anhalten“, „Remotedesktop“ und „Fortsetzen“.
 information:
   - label: Updatepaket
     value: C:\Updates\KB5099001.msu

@@ -13,7 +13,8 @@ briefing:
   - >-
     Tools: In PowerShell, use `Suspend-ClusterNode -Drain`, `Restart-Computer` and `Resume-ClusterNode`. Add
     `-Wait` to the drain, so that it reports a role that cannot move. Run `wusa` on the screen of the node
-    that you are updating. `wusa /quiet` restarts the node unless you add `/norestart`.
+    that you are updating. `wusa /quiet` restarts the node unless you add `/norestart`. Or use Failover
+    Cluster Manager on PC-ADMIN: under Nodes, select Pause, Remote Desktop and Resume.
 information:
   - label: Update package
     value: C:\Updates\KB5099001.msu

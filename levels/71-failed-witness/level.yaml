@@ -11,7 +11,7 @@ users: 300
 certification: [server-plus.availability, server-plus.troubleshooting]
 examLab: false
 monitoring: alarms
-tools: [powershell]
+tools: [failover-cluster-manager, powershell]
 
 devices:
   - { name: MGMT1, model: server-2u-pci, rack: A, unit: 17, on: true }

@@ -13,8 +13,8 @@ briefing:
   - >-
     Hinweis: In der Nacht hat das Sicherheitsteam Freigabeberechtigungen überarbeitet und die
     Speicherschlüssel erneuert. Das Betriebsteam hat ungenutzte Geräte stillgelegt und das Speichersystem
-    gewartet. Suchen Sie in PowerShell und im Rack. Für Berechtigungen und defekte Hardware können Sie
-    einen Techniker rufen.
+    gewartet. Suchen Sie in PowerShell und im Rack. Für Berechtigungen und defekte Hardware können Sie einen
+    Techniker rufen. Den Failovercluster-Manager finden Sie auf PC-ADMIN.
 information:
   - label: Azure-Speicherkonto
     value: corpwitness, aktueller Zugriffsschlüssel Key-Two

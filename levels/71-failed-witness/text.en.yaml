@@ -13,7 +13,8 @@ briefing:
   - >-
     Advice: Last night, the security team reviewed share permissions and rotated the storage keys. The
     operations team retired unused equipment and serviced the storage array. Investigate in PowerShell and in
-    the rack. For permissions or failed hardware, you can call a technician.
+    the rack. For permissions or failed hardware, you can call a technician. Failover Cluster Manager is on
+    PC-ADMIN.
 information:
   - label: Azure storage account
     value: corpwitness, current access key Key-Two

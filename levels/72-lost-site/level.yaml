@@ -11,7 +11,7 @@ users: 300
 certification: [server-plus.recovery, server-plus.troubleshooting]
 examLab: false
 monitoring: alarms
-tools: [powershell]
+tools: [failover-cluster-manager, powershell]
 
 # The users work at Hilltop. Rack C stands for mirrored storage, which survives the loss of either site.
 sites: { Riverside: [A], Hilltop: [B] }

@@ -17,7 +17,7 @@ briefing:
   - >-
     Hinweis: In PowerShell startet `Start-ClusterNode -ForceQuorum` einen Cluster ohne Mehrheit. Läuft der
     andere Standort noch, könnten dann zwei Cluster dieselben Daten beschreiben. Prüfen Sie zuerst beide
-    Racks.
+    Racks. Im Failovercluster-Manager auf PC-ADMIN heißt der Befehl „Clusterstart erzwingen“.
 information:
   - label: Riverside
     value: 'Rack A: NODE1, NODE2, DC2, LAN-SW1, PDU-A, UPS-A'

@@ -15,7 +15,8 @@ briefing:
     automatically.
   - >-
     Advice: In PowerShell, `Start-ClusterNode -ForceQuorum` starts a cluster without a majority. If the other
-    site is still running, two clusters could then write to the same data. Check both racks first.
+    site is still running, two clusters could then write to the same data. Check both racks first. Failover
+    Cluster Manager on PC-ADMIN calls this Force Cluster Start.
 information:
   - label: Riverside
     value: 'Rack A: NODE1, NODE2, DC2, LAN-SW1, PDU-A, UPS-A'

@@ -11,7 +11,7 @@ users: 300
 certification: [server-plus.troubleshooting, server-plus.hardware-faults]
 examLab: false
 monitoring: alarms
-tools: [powershell]
+tools: [failover-cluster-manager, powershell]
 
 devices:
   - { name: PDU-B, model: power-strip-8, rack: A, unit: 17, on: true }

@@ -15,7 +15,7 @@ briefing:
     Hinweis: Die Knoten tauschen jede Sekunde ein Taktsignal aus. Bleiben auf allen Netzwerken zu viele aus,
     wird der Knoten entfernt. Ein sporadischer Fehler kann einem einzelnen Test entgehen. Beobachten Sie das
     Rack daher einige Minuten und wiederholen Sie Ihre Tests in PowerShell. Bei defekter Hardware können Sie
-    einen Techniker rufen.
+    einen Techniker rufen. Den Failovercluster-Manager finden Sie auf PC-ADMIN.
 objectives:
   rejoin:
     title: NODE2 wieder in den Cluster aufnehmen

@@ -14,7 +14,8 @@ briefing:
   - >-
     Advice: The nodes exchange a heartbeat every second, and remove a node that misses too many on all
     networks. An intermittent fault can pass a single test, so watch the rack for a few minutes and repeat
-    your tests in PowerShell. For failed hardware, you can call a technician.
+    your tests in PowerShell. For failed hardware, you can call a technician. Failover Cluster Manager is on
+    PC-ADMIN.
 objectives:
   rejoin:
     title: Return NODE2 to the cluster

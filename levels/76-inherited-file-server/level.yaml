@@ -11,7 +11,7 @@ users: 300
 certification: [server-plus.availability, server-plus.troubleshooting]
 examLab: false
 monitoring: none
-tools: [powershell]
+tools: [failover-cluster-manager, powershell]
 
 devices:
   - { name: LAN-SW1, model: lan-switch-16, rack: A, unit: 15, on: true, uplink: true }

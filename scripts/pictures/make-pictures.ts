@@ -137,6 +137,16 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
       await page.keyboard.press('Enter');
     },
   ],
+  'failover-cluster-manager': [
+    '#/play/70-patch-with-a-drain?seed=1',
+    async (page) => {
+      await new DesktopDriver(page).openScreen('PC-ADMIN');
+      await page.getByRole('treegrid').getByText('Nodes', { exact: true }).click();
+      await page.getByRole('rowheader', { name: 'NODE1' }).click();
+      await page.locator('.c-action-pane').getByRole('button', { name: 'Pause' }).click();
+      await page.getByRole('menuitem', { name: 'Drain Roles', exact: true }).click();
+    },
+  ],
   year: [
     '#/',
     async (page) => {

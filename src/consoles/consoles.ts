@@ -44,6 +44,16 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
       async () => (await import('./cluster-administrator/cluster-administrator.tsx')).ClusterAdministrator,
     ),
   },
+  'failover-cluster-manager': {
+    icon: 'cluster',
+    folder: 'administrativeTools',
+    width: 960,
+    height: 560,
+    load: lazyView(
+      async () =>
+        (await import('./failover-cluster-manager/failover-cluster-manager.tsx')).FailoverClusterManager,
+    ),
+  },
   'event-viewer': {
     icon: 'events',
     folder: 'administrativeTools',

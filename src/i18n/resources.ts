@@ -16,6 +16,7 @@ import type consolesBackup from './locales/en/consoles-backup.json';
 import type consolesCluadmin from './locales/en/consoles-cluadmin.json';
 import type consolesEsm from './locales/en/consoles-esm.json';
 import type consolesExchange from './locales/en/consoles-exchange.json';
+import type consolesFailover from './locales/en/consoles-failover.json';
 import type consolesGoExchange from './locales/en/consoles-goexchange.json';
 import type consolesNlb from './locales/en/consoles-nlb.json';
 import type consolesPrompt from './locales/en/consoles-prompt.json';
@@ -116,6 +117,7 @@ export interface Resources {
   'prompt-network': typeof promptNetwork;
   'prompt-system': typeof promptSystem;
   'consoles-exchange': typeof consolesExchange;
+  'consoles-failover': typeof consolesFailover;
   'consoles-goexchange': typeof consolesGoExchange;
   'consoles-nlb': typeof consolesNlb;
   'consoles-esm': typeof consolesEsm;

@@ -33,6 +33,7 @@ export const consoleIds = [
   'cluster-recovery',
   'iis-manager',
   'switch-and-router',
+  'failover-cluster-manager',
   'powershell',
 ] as const;
 

@@ -4,6 +4,7 @@ export { jetErrors } from './databases/jet-errors.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export { checkWritable, writeUserFile } from './files/file-access.ts';
 export { toScriptFiles } from './files/level-scripts.ts';
+export { describeValidationFinding } from './files/validation-reports.ts';
 export {
   findMailbox,
   findMailSymptom,
@@ -17,6 +18,7 @@ export {
 } from './network/mailboxes.ts';
 export { listZoneRecords } from './network/names.ts';
 export { workstationName } from './network/reachability.ts';
+export { listAvailableDisks } from './powershell/cmdlets/storage-cmdlets.ts';
 export { powerShell } from './powershell/powershell.ts';
 export { deserializeSession, serializeSession } from './powershell/stored-session.ts';
 export { listProgramDescriptions } from './program-descriptions.ts';

@@ -124,6 +124,13 @@ export {
   toTask,
 } from './guides/guides.ts';
 export { type CommandLines, findCommandLines } from './guides/lines/command-lines.ts';
+export { cmdlet, literal } from './guides/lines/quoting.ts';
+export {
+  canManageNode,
+  findManagedNode,
+  getResourceLabel,
+  MANAGEMENT_WORKSTATION,
+} from './guides/management.ts';
 export {
   findAdminNode,
   findCommandDevice,

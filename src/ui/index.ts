@@ -53,6 +53,7 @@ export { SplitPane, type SplitPaneProps } from './layout/split-pane.tsx';
 export { StatusBar, type StatusBarProps } from './layout/status-bar.tsx';
 export { type PropertyTab, TabPages, type TabPagesProps } from './layout/tab-pages.tsx';
 export { ToolBar, type ToolBarItem, type ToolBarProps } from './layout/tool-bar.tsx';
+export { ActionPane } from './menu/action-pane.tsx';
 export { ContextMenuArea, type ContextMenuAreaProps } from './menu/context-menu-area.tsx';
 export { MenuBar, type MenuBarProps } from './menu/menu-bar.tsx';
 export { isSeparator, type MenuEntry, type MenuItem, type MenuSeparator } from './menu/menu-model.ts';

@@ -10,6 +10,7 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'cluster-log': 'cluster-log',
   services: 'cluster-service',
   'command-prompt': 'cluster-exe',
+  'failover-cluster-manager': 'failover-cluster-manager',
   powershell: 'powershell',
   'network-connections': 'requirements-networks',
   'disk-management': 'requirements-storage',

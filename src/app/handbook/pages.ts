@@ -469,6 +469,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about validation and file servers: WS-57 to WS-62
     { id: 'validation', room: 'validation', see: ['witnesses', 'powershell'] },
     {
+      id: 'failover-cluster-manager',
+      room: 'drain',
+      see: ['validation', 'witnesses', 'drain', 'powershell'],
+    },
+    {
       id: 'powershell',
       room: 'drain',
       see: ['validation', 'dynamic-quorum', 'witnesses', 'drain', 'quarantine', 'forced-quorum'],

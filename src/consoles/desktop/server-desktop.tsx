@@ -1,4 +1,5 @@
 import { Activity, type ReactNode, useEffect, useRef, useState } from 'react';
+import { getGenerationRules } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
@@ -9,6 +10,9 @@ import { useFunctionKeyCapture } from './use-function-key-capture.ts';
 import './desktop.css';
 
 const Workstation = lazyView(async () => (await import('../workstation/workstation.tsx')).Workstation);
+const ManagementWorkstation = lazyView(
+  async () => (await import('../workstation/management-workstation.tsx')).ManagementWorkstation,
+);
 
 /** The workstation's key among the visited screens. No server has an empty name. */
 const WORKSTATION = '';
@@ -17,7 +21,7 @@ export interface KvmSwitchProps {
   readonly session: Session;
   /** The name of the server to show. Null hides the screen but preserves all open windows. */
   readonly node: string | null;
-  /** Shows a user's workstation instead of a server. */
+  /** Shows a user's workstation instead of a server or, with a current cluster, the administrator's. */
   readonly showsWorkstation?: boolean;
   /** The consoles that the level allows. */
   readonly tools: readonly ConsoleId[];
@@ -40,6 +44,7 @@ export function KvmSwitch(props: KvmSwitchProps): ReactNode {
   const { session, tools, onHelp, onFrontConsole } = props;
   const node = props.showsWorkstation === true ? WORKSTATION : props.node;
   const [visited, setVisited] = useState<Visited>({ session, nodes: node === null ? [] : [node] });
+  const Desk = getGenerationRules(session.frame().world).isServerCore ? ManagementWorkstation : Workstation;
   const screen = useRef<HTMLDivElement>(null);
   useFunctionKeyCapture(screen, node !== null);
   useEffect(() => {
@@ -57,7 +62,7 @@ export function KvmSwitch(props: KvmSwitchProps): ReactNode {
         <Activity key={name} mode={name === node ? 'visible' : 'hidden'}>
           <OpenHelpContext value={onHelp}>
             {name === WORKSTATION ? (
-              <Workstation session={session} />
+              <Desk session={session} />
             ) : (
               <KvmScreen session={session} node={name} tools={tools} />
             )}

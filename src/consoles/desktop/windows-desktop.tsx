@@ -146,7 +146,7 @@ export const RunningConsole = memo(function RunningConsole({
 });
 
 /** Shows the computer's system clock, which may be skewed (F-31). */
-function Clock({ session, node }: { session: Session; node: string }): ReactNode {
+export function Clock({ session, node }: { session: Session; node: string }): ReactNode {
   return useWorldValue(session, (world) => {
     const computer = findNodeByName(world, node);
     return formatClock(world.startsAtMs + world.now + (computer === undefined ? 0 : clockOffset(computer)));

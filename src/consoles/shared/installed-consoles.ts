@@ -14,6 +14,8 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
     const computer = findNodeByName(world, node);
     return computer !== undefined && hasSystemManager(computer);
   },
+  // It is on the management workstation.
+  'failover-cluster-manager': () => false,
   powershell: (world) => getGenerationRules(world).shell === 'powershell',
   'service-pack': ({ servicePacks }) => servicePacks !== undefined,
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,

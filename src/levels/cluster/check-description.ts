@@ -20,7 +20,7 @@ type Report = (path: LevelValuePath, code: LevelErrorCode, params?: LevelError['
 type Located = readonly [path: LevelValuePath, value: string];
 
 /** The names that the builder gives to other devices. */
-const EQUIPMENT = /^((LAN|FC|HB)-SW\d|HUB\d|ARRAY1|FEED\d|(PDU|UPS)-[A-Z]|PC-USER\d+)$/;
+const EQUIPMENT = /^((LAN|FC|HB)-SW\d|HUB\d|ARRAY1|FEED\d|(PDU|UPS)-[A-Z]|PC-USER\d+|PC-ADMIN)$/;
 /** Windows rejects a name of digits alone, and the names of its built-in security principals. */
 const NOT_FOR_COMPUTERS =
   /^(\d+|ANONYMOUS|BATCH|BUILTIN|DIALUP|INTERACTIVE|INTERNET|LOCAL|NETWORK|NULL|PROXY|RESTRICTED|SELF|SERVER|SERVICE|SYSTEM|USERS|WORLD)$/;

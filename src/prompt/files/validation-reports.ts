@@ -31,6 +31,9 @@ function formatFinding({ code, params }: ValidationFinding, reader: PromptTransl
   };
 }
 
+export const describeValidationFinding = (finding: ValidationFinding, reader: PromptTranslator): string =>
+  renderOutput([formatFinding(finding, reader)], reader).join('');
+
 const formatVerdict = ({ outcome, isComplete }: ValidationReport): readonly PromptOutputItem[] => [
   blankLine,
   messageLine(`powershell:report.verdict.${outcome}`),

@@ -24,7 +24,7 @@ const aliases = new Map(
 
 /** Suggests a replacement for commands that administrators are likely to try. */
 const alternatives: readonly (readonly [RegExp, string])[] = [
-  [/^(cluster|cluadmin(\.msc)?)$/, 'Get-Help *Cluster*'],
+  [/^cluster$/, 'Get-Help *Cluster*'],
   [/^get-process$/, 'tasklist'],
   [/^(get-computerinfo|ver|winver)$/, 'systeminfo'],
   [/^(install-windowsupdate|invoke-caurun|sconfig|update)$/, 'wusa /?'],
@@ -52,6 +52,7 @@ export function explainUnknownCommand(typed: string): ScriptError {
   const create = (key: Parameters<typeof createFatalError>[0]) =>
     createFatalError(key, { alternative: alternative ?? 'Get-Help' }, EXIT_COMMAND_NOT_FOUND);
   if (/^(add|get|install)-windowsfeature$/.test(name)) return create('preinstalled');
+  if (/^cluadmin(\.msc)?$/.test(name)) return create('noConsole');
   if (findProgramEntry(name) !== undefined) return create('notAvailable');
   return create(alternative === undefined ? 'unknownCommand' : 'notSimulated');
 }

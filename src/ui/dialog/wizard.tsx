@@ -20,6 +20,8 @@ export interface WizardProps<Id extends string = string> {
   readonly finishLabel?: string;
   /** `dialog` (the default) opens a modal dialog over the enclosing window. `window` fills that window. */
   readonly presentation?: 'dialog' | 'window';
+  /** Whether the pages are listed beside the current one, as in current versions of Windows. */
+  readonly hasStepList?: boolean;
 }
 
 /** A classic Windows wizard. Enter activates Next or Finish. If it is shown as a dialog, Escape cancels. */
@@ -31,7 +33,7 @@ export function Wizard<Id extends string>(props: WizardProps<Id>): ReactNode {
         title={props.title}
         icon={props.icon}
         className="c-wizard-dialog"
-        width={34}
+        width={props.hasStepList ? 40 : 34}
         onClose={wizard.cancel}
         onSubmit={wizard.next}
         buttons={<WizardButtons wizard={wizard} />}
@@ -61,6 +63,8 @@ interface WizardControl {
   readonly page: WizardPage;
   readonly position: number;
   readonly total: number;
+  /** The pages to list beside the current one. */
+  readonly steps: readonly WizardPage[];
   readonly isLast: boolean;
   readonly canNext: boolean;
   readonly canBack: boolean;
@@ -92,6 +96,7 @@ function useWizard<Id extends string>(props: WizardProps<Id>): WizardControl {
     page,
     position: shown.indexOf(page) + 1,
     total: shown.length,
+    steps: props.hasStepList ? shown : [],
     isLast: following === null,
     canNext,
     canBack: previous !== null && page.canBack !== false,
@@ -110,7 +115,7 @@ function useWizard<Id extends string>(props: WizardProps<Id>): WizardControl {
 
 function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
   const t = useTranslator();
-  const { page, position, total, wasTried } = wizard;
+  const { page, position, total, steps, wasTried } = wizard;
   const heading = useRef<HTMLHeadingElement>(null);
   const content = useRef<HTMLDivElement>(null);
   const titleId = useId();
@@ -134,6 +139,11 @@ function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
     </h2>
   );
   if (isInterior) {
+    const fields = (
+      <WizardValidationScope key={page.id} box={content} titleId={titleId} wasTried={wasTried}>
+        {page.content}
+      </WizardValidationScope>
+    );
     return (
       <div className="c-wizard" data-kind="interior">
         <header className="c-wizard-header">
@@ -143,9 +153,20 @@ function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
           </div>
           <WizardHeaderArt />
         </header>
-        <WizardValidationScope key={page.id} box={content} titleId={titleId} wasTried={wasTried}>
-          {page.content}
-        </WizardValidationScope>
+        {steps.length === 0 ? (
+          fields
+        ) : (
+          <div className="c-wizard-main">
+            <ol className="c-wizard-steps">
+              {steps.map(({ id, title }) => (
+                <li key={id} aria-current={id === page.id && 'step'}>
+                  {title}
+                </li>
+              ))}
+            </ol>
+            {fields}
+          </div>
+        )}
       </div>
     );
   }

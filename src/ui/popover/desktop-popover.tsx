@@ -15,7 +15,7 @@ export function DesktopPopover({ className, ...props }: DesktopPopoverProps): Re
       containerPadding={0}
       {...(desktop === null ? {} : { boundaryElement: desktop })}
       {...props}
-      className={classNames('classic c-popover', className)}
+      className={classNames('classic c-popover', desktop?.matches('.c-modern') && 'c-modern', className)}
     />
   );
 }

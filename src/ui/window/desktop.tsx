@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { AriaLocaleProvider } from '../aria-locale-provider.tsx';
+import { classNames } from '../class-names.ts';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useTranslator } from '../use-text.ts';
 import { DesktopElementContext } from './desktop-element-context.ts';
@@ -39,6 +40,8 @@ export interface DesktopProps {
   readonly icons?: readonly DesktopIcon[];
   /** Shown at the right end of the taskbar. */
   readonly clock?: ReactNode;
+  /** Windows Classic by default. */
+  readonly look?: 'modern';
 }
 
 /**
@@ -76,7 +79,7 @@ export function Desktop(props: DesktopProps): ReactNode {
     <AriaLocaleProvider>
       <section
         ref={setArea}
-        className="classic c-desktop"
+        className={classNames('classic c-desktop', props.look && 'c-modern')}
         aria-label={props.label}
         onKeyDown={(event) => cycleOnF6(event, actions)}
       >

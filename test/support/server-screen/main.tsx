@@ -5,9 +5,11 @@ import '../../../src/app/shell/styles/base.css';
 import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
 import { i18n, initI18n, loadTranslations } from '#i18n';
+import { ms } from '#kernel';
 import { openSave } from '#session';
 import { type Game, startGame } from '../../../src/app/game/game.ts';
 import { bindSettingsToPage, openServices, ServicesProvider } from '../../../src/app/platform/services.ts';
+import { findConsolePath } from '../../../src/app/play/coach/console-paths.ts';
 import type { ServerScreenApi } from './page-api.ts';
 import { ServerScreen } from './server-screen.tsx';
 
@@ -39,6 +41,12 @@ async function start(): Promise<ServerScreenApi> {
       await game?.close();
     },
     submit: (command) => void game?.session.submit(command),
+    advanceTo(at) {
+      game?.pacer.setPace('paused');
+      game?.session.advanceTo(ms(at));
+    },
+    findPath: (command) => (game ? findConsolePath(game.session.frame().world, command) : null),
+    getMedal: () => game?.session.report().medal ?? '',
     listSubmittedCommands: () =>
       game?.session
         .log()

@@ -26,7 +26,7 @@ export function ServerScreen({ game, firstNode }: { readonly game: Game; readonl
       <main className="play-room">
         <div className="stage-bar">
           <div className="stage-views">
-            <ScreenButtons world={world} shown={node} onOpen={setNode} />
+            <ScreenButtons world={world} tools={game.session.level.tools} shown={node} onOpen={setNode} />
           </div>
         </div>
         <div className="stage">

@@ -53,7 +53,7 @@ function RunningCluster({ game }: { readonly game: Game }) {
         />
         <KvmPanel game={game} node={node}>
           <div className="kvm-switch">
-            <ScreenButtons world={world} shown={node} onOpen={setNode} />
+            <ScreenButtons world={world} tools={game.session.level.tools} shown={node} onOpen={setNode} />
             <ActionButton size="small" onPress={() => setNode(null)}>
               {t('room:kvm.close')}
             </ActionButton>

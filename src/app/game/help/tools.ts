@@ -10,3 +10,10 @@ export function getToolStore(game: Game): Store<readonly ConsoleId[]> {
   stores.set(game, store);
   return store;
 }
+
+/** Puts the tool that the trainee has opened first, so that the coach and the hints follow it. */
+export function preferTool(game: Game, id: 'powershell' | 'failover-cluster-manager'): void {
+  const store = getToolStore(game);
+  const tools = store.get();
+  if (tools.indexOf(id) > 0) store.set([id, ...tools.filter((one) => one !== id)]);
+}

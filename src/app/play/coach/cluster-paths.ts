@@ -79,28 +79,40 @@ export function buildGroupPath(command: CommandOf<'setGroupProperties'>, world: 
   return { ...path, parentFolder: t('consoles-cluadmin:folder.groups') };
 }
 
+export const listRestartFields = (): readonly GuidedField[] => [
+  { kind: 'radio', label: t('consoles-cluadmin:properties.restart') },
+  { kind: 'box', label: t('consoles-cluadmin:properties.affectGroup'), isOn: true },
+];
+
+/** The coach can add possible owners, but not remove them. */
+export function buildOwnerFields(
+  world: World,
+  resource: string,
+  wanted: readonly string[] | undefined,
+): readonly GuidedField[] | null {
+  const owners = findResourceByName(world, resource)?.possibleOwners.flatMap(
+    (id) => world.entities.node[id]?.name ?? [],
+  );
+  if (wanted === undefined || !owners?.every((one) => wanted.includes(one))) return null;
+  const label = t('consoles-cluadmin:field.possibleOwners');
+  const added = wanted.filter((one) => !owners.includes(one));
+  return [
+    { kind: 'modify', label, button: t('consoles-cluadmin:button.modify'), values: added },
+    ...added.map((value) => ({ kind: 'take', label, value }) as const),
+  ];
+}
+
 export function buildResourcePath(
   command: CommandOf<'setResourceProperties'>,
   world: World,
 ): ConsolePath | null {
   const { resource, possibleOwners, restartAction } = command;
-  const row = findResourceByName(world, resource);
-  if (row === undefined || !hasOneSetting(command)) return null;
+  if (!hasOneSetting(command)) return null;
   const select = [t('consoles-cluadmin:folder.resources'), resource];
   if (restartAction === 'restartAffectGroup')
-    return sheetPath(world, select, [
-      tab('advanced'),
-      { kind: 'radio', label: t('consoles-cluadmin:properties.restart') },
-      { kind: 'box', label: t('consoles-cluadmin:properties.affectGroup'), isOn: true },
-    ]);
-  // The coach can add owners, but not remove them.
-  const owners = row.possibleOwners.flatMap((id) => world.entities.node[id]?.name ?? []);
-  if (possibleOwners === undefined || owners.some((one) => !possibleOwners.includes(one))) return null;
-  const label = t('consoles-cluadmin:field.possibleOwners');
-  const added = possibleOwners.filter((one) => !owners.includes(one));
-  const path = sheetPath(world, select, [
-    { kind: 'modify', label, button: t('consoles-cluadmin:button.modify'), values: added },
-    ...added.map((value) => ({ kind: 'take', label, value }) as const),
-  ]);
+    return sheetPath(world, select, [tab('advanced'), ...listRestartFields()]);
+  const fields = buildOwnerFields(world, resource, possibleOwners);
+  if (fields === null) return null;
+  const path = sheetPath(world, select, fields);
   return { ...path, dialogs: [...path.dialogs, t('consoles-cluadmin:properties.modifyPossible')] };
 }

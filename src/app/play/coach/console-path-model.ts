@@ -45,6 +45,7 @@ export const startMenuFolderByConsole = {
   'disk-management': 'administrativeTools',
   dns: 'administrativeTools',
   'event-viewer': 'administrativeTools',
+  'failover-cluster-manager': 'administrativeTools',
   'group-policy': 'administrativeTools',
   'iis-manager': 'administrativeTools',
   'local-security-policy': 'administrativeTools',

@@ -22,6 +22,7 @@ import {
 } from './cluster-paths.ts';
 import { buildAddressPath, buildEnablePath } from './connection-paths.ts';
 import type { ConsolePath, GuidedField } from './console-path-model.ts';
+import { findManagerPath } from './manager-paths.ts';
 
 type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath | null;
 
@@ -339,7 +340,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
 
 /** Returns the navigation steps for a command, or null if none are defined. */
 export function findConsolePath(world: World, command: CommandOf<CommandType>): ConsolePath | null {
-  if (getGenerationRules(world).isServerCore) return null;
+  if (getGenerationRules(world).isServerCore) return findManagerPath(world, command);
   const path = paths[command.type] as PathBuilder<CommandType> | undefined;
   return path?.(command as never, world) ?? null;
 }

@@ -34,7 +34,13 @@ const formatPath = (entries: readonly string[]): string =>
 
 /** Summarizes the way from anywhere in the game to the console. */
 export const summarizeLaunch = (path: ConsoleOnNode): Summary => ({
-  what: t('coach:summary.launch', { node: path.node, path: formatPath(listStartMenuEntries(path)) }),
+  what: t(
+    path.console === 'failover-cluster-manager' ? 'coach:summary.openManager' : 'coach:summary.launch',
+    {
+      node: path.node,
+      path: formatPath(listStartMenuEntries(path)),
+    },
+  ),
 });
 
 /** Summarizes the way from the console's window to the command. */

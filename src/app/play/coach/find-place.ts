@@ -11,12 +11,14 @@ import {
   getUsualPlace,
   listActiveMembers,
   listDirectoryClients,
+  MANAGEMENT_WORKSTATION,
   needsDirectory,
 } from '#session';
 import { startMenuFolderByConsole } from './console-path-model.ts';
 import { getConsoleTitle } from './console-summary.ts';
+import { findManagerPath } from './manager-paths.ts';
 
-/** The consoles that a level lists. If they are not given, every console counts as available. */
+/** The consoles that a level lists, the preferred one first. If they are not given, every console counts as available. */
 export type Tools = readonly ConsoleId[] | undefined;
 
 export const isConsole = (place: CommandPlace): place is ConsoleId => place in startMenuFolderByConsole;
@@ -33,7 +35,10 @@ const isOffered = ({ events }: World, id: ConsoleId, tools: Tools): boolean =>
 export function findPlace(world: World, command: Command, tools?: Tools): CommandPlace | null {
   const shell = findCommandLines(world, command)?.shell;
   const usual = getUsualPlace(command);
-  if (shell === 'powershell' && usual !== 'rack') return 'powershell';
+  if (shell === 'powershell' && usual !== 'rack') {
+    const preferred = tools?.find((id) => id === 'powershell' || id === 'failover-cluster-manager');
+    return preferred !== undefined && findManagerPath(world, command) !== null ? preferred : 'powershell';
+  }
   if (command.type === 'callTechnician' && findTechnicianCallOption(world, command) === undefined)
     return null;
   if (usual === null || !isConsole(usual)) return usual;
@@ -47,6 +52,7 @@ export function findPlace(world: World, command: Command, tools?: Tools): Comman
 
 /** Returns the server on which to open a console for a command. */
 export function findConsoleNode(world: World, command: Command, id: ConsoleId): string {
+  if (id === 'failover-cluster-manager') return MANAGEMENT_WORKSTATION;
   if (id === 'cluster-administrator' && command.type !== 'createCluster') return findAdminNode(world);
   const typed = id === 'powershell' || id === 'command-prompt' ? findCommandLines(world, command) : null;
   const node = typed?.node ?? findOwnNode(world, command);

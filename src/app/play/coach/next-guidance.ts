@@ -120,7 +120,9 @@ function pointAtAction(game: Game, room: RoomHandle | null, command: Command): G
   if (close) return pointAtControl(close);
   const pointer =
     findRoomControl(command)?.point({ session, room }, command) ??
-    (place === 'command-prompt' ? null : (pointAtShell(world, command) ?? pointInConsole(world, command)));
+    (place === 'command-prompt'
+      ? null
+      : (place === 'powershell' ? pointAtShell : pointInConsole)(world, command));
   if (pointer !== null) return pointer;
   const { how, values, isHighlighted } = describeAction(world, command, tools);
   const text = { ...textGuidance(how), values: values.map((one) => ({ ...one, isCurrent: false })) };

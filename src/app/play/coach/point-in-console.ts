@@ -12,7 +12,6 @@ import {
   summarizeMenu,
 } from './console-summary.ts';
 import { describePowerShellLines } from './directions.ts';
-import { findPlace } from './find-place.ts';
 import {
   elementText,
   findElementByName,
@@ -56,7 +55,7 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
 /** Points at the PowerShell command line for a command, or at the control that opens that server's screen. */
 export function pointAtShell(world: World, command: Command): Guidance | null {
   const step = findCommandLines(world, command);
-  if (step === null || findPlace(world, command) !== 'powershell') return null;
+  if (step === null) return null;
   const what = describePowerShellLines(step);
   const input = findUsableElement(`.powershell[data-node="${CSS.escape(step.node)}"] input`);
   if (input !== null) return { what, boxes: [elementBounds(input)], element: input };

@@ -1,8 +1,9 @@
 import { type ReactNode, Suspense, use, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getGenerationRules } from '#domain/selectors';
 import { lazyView } from '#ui';
 import type { Game } from '../../game/game.ts';
-import { getToolStore } from '../../game/help/tools.ts';
+import { getToolStore, preferTool } from '../../game/help/tools.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
@@ -74,7 +75,12 @@ export function KvmPanel(props: {
 }
 
 /** Keeps the game's `view` current. Returns the callback through which a server reports its front console. */
-function useReportedView({ view }: Game, screen: string | null) {
+function useReportedView(game: Game, screen: string | null) {
+  const { view, session } = game;
+  useEffect(() => {
+    if (screen !== null && getGenerationRules(session.frame().world).isServerCore)
+      preferTool(game, screen === WORKSTATION_SCREEN ? 'failover-cluster-manager' : 'powershell');
+  }, [game, session, screen]);
   useEffect(() => {
     if (screen === WORKSTATION_SCREEN) view.set({ kind: 'workstation' });
     return () => view.set({ kind: 'room' });

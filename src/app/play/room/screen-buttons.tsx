@@ -1,6 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { computerState, rows } from '#domain/selectors';
+import { computerState, getGenerationRules, rows } from '#domain/selectors';
+import type { ConsoleId } from '#levels';
+import { MANAGEMENT_WORKSTATION } from '#session';
 import { ToggleButton } from '../../shell/controls/button.tsx';
 import { focusShell } from './focus-shell.ts';
 import { hasWorkstation, WORKSTATION_SCREEN } from './screens.ts';
@@ -9,15 +11,18 @@ import './screen-buttons.css';
 /** A server that has stopped responding still displays its last image. */
 const LIT_STATES: readonly string[] = ['running', 'hung', 'noSystem', 'setup'];
 
-/** Shows a button for each server, and for the user's workstation, that opens its screen. */
+/** Shows a button for each server, and for the workstation, that opens its screen. */
 export function ScreenButtons(props: {
   readonly world: World;
+  /** The level's consoles. */
+  readonly tools: readonly ConsoleId[];
   /** The name or ID of the open screen. */
   readonly shown: string | null;
   readonly onOpen: (name: string) => void;
 }) {
   const { t } = useTranslation('room');
   const { world, shown, onOpen } = props;
+  const isManaged = getGenerationRules(world).isServerCore;
   return (
     <>
       {rows(world, 'node').map(({ id, name }) => (
@@ -37,14 +42,18 @@ export function ScreenButtons(props: {
           {name}
         </ToggleButton>
       ))}
-      {rows(world, 'node').length > 0 && hasWorkstation(world) && (
+      {rows(world, 'node').length > 0 && hasWorkstation(world, props.tools) && (
         <ToggleButton
+          {...(isManaged && {
+            className: 'screen-button',
+            'aria-label': t('kvm.open', { node: MANAGEMENT_WORKSTATION }),
+          })}
           size="small"
           isSelected={shown === WORKSTATION_SCREEN}
           onPress={() => onOpen(WORKSTATION_SCREEN)}
         >
           <ScreenIcon isLit />
-          {t('kvm.workstation')}
+          {isManaged ? MANAGEMENT_WORKSTATION : t('kvm.workstation')}
         </ToggleButton>
       )}
     </>

@@ -1,15 +1,15 @@
 import type { NodeId, World } from '#domain';
 import { getGenerationRules, rows } from '#domain/selectors';
+import type { ConsoleId } from '#levels';
 
-/** Identifies the user's workstation wherever a server name selects a screen. It is not a valid name. */
+/** Identifies the workstation wherever a server name selects a screen. It is not a valid name. */
 export const WORKSTATION_SCREEN = '*workstation';
 
 /** The computer whose screen is selected. */
 export type ScreenId = NodeId | typeof WORKSTATION_SCREEN;
 
-/** Whether the level has mail users, and therefore a workstation. */
-export function hasWorkstation(world: World): boolean {
-  // The workstation is a mail client, and Exchange does not run on Server Core.
-  if (getGenerationRules(world).isServerCore) return false;
+/** Whether there is a workstation: a mail user's or, with a current cluster, the one that has its console. */
+export function hasWorkstation(world: World, tools: readonly ConsoleId[]): boolean {
+  if (getGenerationRules(world).isServerCore) return tools.includes('failover-cluster-manager');
   return world.mailUsers > 0 || rows(world, 'evs').some(({ users }) => users > 0);
 }

@@ -49,7 +49,7 @@ export function createLabFiles(
     certification: [supportsExchange ? '70-284.run-clusters' : 'server-plus.troubleshooting'],
     // The cluster view would label the node as paused, which is the whole diagnosis. Level 06 does the same.
     monitoring: causes.some(({ kinds }) => kinds.includes('nodePaused')) ? 'none' : 'alarms',
-    tools: isServerCore ? ['powershell'] : session.level.tools,
+    tools: isServerCore ? ['failover-cluster-manager', 'powershell'] : session.level.tools,
     ...setupToLevelFile(getSetupAtStart(session)),
     ...(plan.length > 0 && { plan }),
     objectives: objectives.map(({ text: _, ...objective }) => objective),

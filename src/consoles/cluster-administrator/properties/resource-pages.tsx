@@ -32,7 +32,7 @@ export function GeneralPage({ world, resource, bind, bindCheckBox }: ResourceShe
       <CheckBox {...bindCheckBox('separateMonitor')}>{t('field.separateMonitor')}</CheckBox>
       <ReadOnlyPropertyList
         lines={[
-          [t('field.resourceType'), resourceTypeLabel(t, resource.resourceType)],
+          [t('field.resourceType'), resourceTypeLabel(resource.resourceType)],
           [t('field.group'), group?.name ?? ''],
           [t('field.state'), t(`state.${resourceDisplayState(world, resource.id).key}`)],
           [t('field.node'), owner?.name ?? ''],

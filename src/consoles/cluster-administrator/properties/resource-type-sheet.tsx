@@ -22,7 +22,7 @@ export function ResourceTypeSheet({
     <>
       <ReadOnlyPropertyList
         lines={[
-          [t('field.displayName'), resourceTypeLabel(t, name)],
+          [t('field.displayName'), resourceTypeLabel(name)],
           [t('field.resourceType'), name],
           [t('field.dll'), dll],
           [t('field.typeNodes'), nodes.join(', ')],

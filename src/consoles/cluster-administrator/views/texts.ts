@@ -1,6 +1,7 @@
 import type { TFunction } from 'i18next';
 import { resourceTypeTextKeys } from '#content';
 import { isBuiltInResourceType } from '#domain/selectors';
+import { t } from '#i18n';
 import type { IconName } from '#ui';
 import type { ClusterObject, ObjectDisplayName } from '../model/cluster-object.ts';
 import type { DetailsListCell } from '../model/list.ts';
@@ -16,15 +17,14 @@ export function formatObjectDisplayName(t: ClusterAdminTranslator, label: Object
 export function formatListCell(t: ClusterAdminTranslator, cell: DetailsListCell | undefined): string {
   if (cell === undefined) return '';
   if ('state' in cell) return t(`state.${cell.state}`);
-  if ('type' in cell) return resourceTypeLabel(t, cell.type);
+  if ('type' in cell) return resourceTypeLabel(cell.type);
   if ('role' in cell) return t(`role.${cell.role}`);
   return formatObjectDisplayName(t, cell);
 }
 
 /** Returns a resource type's display name. Custom types are not translated. */
-export function resourceTypeLabel(t: ClusterAdminTranslator, name: string): string {
-  return isBuiltInResourceType(name) ? t(`resourceType.${resourceTypeTextKeys[name]}`) : name;
-}
+export const resourceTypeLabel = (name: string): string =>
+  isBuiltInResourceType(name) ? t(`consoles-cluadmin:resourceType.${resourceTypeTextKeys[name]}`) : name;
 
 const icons: Readonly<Record<ClusterObject['kind'], IconName>> = {
   cluster: 'cluster',

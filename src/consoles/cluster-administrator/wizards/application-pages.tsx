@@ -128,7 +128,7 @@ export function ResourceTypePage(props: ApplicationPageProps): ReactNode {
     <Select
       label={t('field.resourceType')}
       {...getResourceDraft(props).bind('resourceType')}
-      options={types.map((id) => ({ id, label: resourceTypeLabel(t, id) }))}
+      options={types.map((id) => ({ id, label: resourceTypeLabel(id) }))}
     />
   );
 }
@@ -182,7 +182,7 @@ export function SummaryPage({ fields }: ApplicationPageProps): ReactNode {
     ...(fields.wantsApplication
       ? [
           [t('application.resource'), application.resource] as const,
-          [t('field.resourceType'), resourceTypeLabel(t, application.resourceType)] as const,
+          [t('field.resourceType'), resourceTypeLabel(application.resourceType)] as const,
           [t('application.dependsOn'), application.dependsOn.join(', ') || '-'] as const,
         ]
       : [[t('application.resource'), t('application.none')] as const]),

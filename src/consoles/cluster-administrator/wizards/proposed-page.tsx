@@ -97,7 +97,7 @@ const disklessQuorumTypes = builtInResourceTypeNames.filter(
 
 /** The choice is a drive letter, or the name of a type that needs no shared disk. */
 function quorumText(t: ClusterAdminTranslator, choice: string): string {
-  return isBuiltInResourceType(choice) ? resourceTypeLabel(t, choice) : t('quorum.disk', { letter: choice });
+  return isBuiltInResourceType(choice) ? resourceTypeLabel(choice) : t('quorum.disk', { letter: choice });
 }
 
 function QuorumDialog({

@@ -44,7 +44,7 @@ function ResourcePage({ world, bind, bindCheckBox }: ResourcePageProps): ReactNo
       <Select
         label={t('field.resourceType')}
         {...bind('resourceType')}
-        options={types.map((id) => ({ id, label: resourceTypeLabel(t, id) }))}
+        options={types.map((id) => ({ id, label: resourceTypeLabel(id) }))}
       />
       <Select
         label={t('field.group')}

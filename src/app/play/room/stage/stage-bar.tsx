@@ -39,7 +39,12 @@ export function StageBar(props: {
           </ToggleButton>
         )}
         {props.hasScreens && game.roles.operator && (
-          <ScreenButtons world={world} shown={view === 'kvm' ? panes.node : null} onOpen={panes.openScreen} />
+          <ScreenButtons
+            world={world}
+            tools={game.session.level.tools}
+            shown={view === 'kvm' ? panes.node : null}
+            onOpen={panes.openScreen}
+          />
         )}
       </nav>
       {isKeptWaiting && <PausedNotice game={game} />}
