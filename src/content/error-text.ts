@@ -29,7 +29,11 @@ export function describeLevelError(
   const cause =
     error.code === 'device.place' && error.params.other === ''
       ? 'aboveRack'
-      : (decimal ?? error.params).cause;
+      : error.code === 'value.format' && format === 'machineName'
+        ? error.params.found === ''
+          ? 'noName'
+          : 'machineName'
+        : (decimal ?? error.params).cause;
   const variant = cause === undefined ? '' : `.${cause}`;
   return {
     message: translate(`levels-schema:error.${error.code}${variant}.message`, params),

@@ -116,6 +116,16 @@ describe('a cluster description', () => {
   });
 
   it.each([
+    ['MÜNCHEN', '„MÜNCHEN“ ist kein gültiger Name.'],
+    ['', 'Der Name fehlt.'],
+  ])('states the rule for the name “%s”', (name, message) => {
+    const parsed = parseClusterDescription({ nodes: [{ name }] });
+    expect(
+      parsed.ok ? [] : parsed.error.map((one) => describeLevelError(one, createTranslator('de'))),
+    ).toEqual([{ message, remedy: expect.stringContaining('1 bis 15 Zeichen: die Buchstaben A bis Z') }]);
+  });
+
+  it.each([
     ['active-passive', '245e792de5887595'],
     ['active-active', 'f02f86cccb5a6a3b'],
     ['n-plus-one', '66b17d61fdec002e'],
