@@ -754,6 +754,7 @@ export { type ConditionProgress, getConditionProgress, type StepCondition } from
 export { isSettling, isWaitingForCaches } from './run/recovery-phase.ts';
 export { listRedundancyWeaknesses, listRiskWeaknesses } from './run/redundancy-progress.ts';
 export { type DisplayedRisk, listCurrentRiskReasons, toDisplayedRisks } from './run/risk.ts';
+export { isMomentaryRisk } from './run/risk-events.ts';
 export { eventsSinceRunStart, faultIdStartedBy } from './run/run-events.ts';
 export type { ScoredService } from './run/services/scored-service.ts';
 export {

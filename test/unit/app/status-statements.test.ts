@@ -3,7 +3,8 @@ import { fullDisclosure, getClusterSnapshot } from '#cluster-view';
 import { translateEnglish } from '#courseware/translate';
 import type { Command, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { hours, minutes, seconds } from '#kernel';
+import { hours, minutes, ms, seconds } from '#kernel';
+import { createClusterLevel, createSession } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { listDiskRows } from '../../../src/consoles/disk-management/disk-rows.ts';
 import { buildDatabaseWorld, DatabaseLab, mailboxStore } from '../../support/database-lab.ts';
@@ -24,6 +25,21 @@ describe('the event history', () => {
     expect(listRiskEvents(lab.world)).toMatchObject([{ type: 'risk.began', data: { reasons: 'node' } }]);
     lab.run(resume).wait(seconds(10));
     expect(listRiskEvents(lab.world).map(({ type }) => type)).toEqual(['risk.began', 'risk.ended']);
+  });
+
+  it('does not page about redundancy while the votes of a restarting node are adjusted', () => {
+    const nodes = ['A', 'B', 'C'].map((name) => ({ name }));
+    const session = createSession({
+      level: createClusterLevel({ generation: 'current', nodes }, 'sandbox.own-1'),
+      seed: 1,
+    });
+    session.submit({ type: 'pauseNode', node: 'C' }, 'trainee:1');
+    session.submit({ type: 'restartComputer', node: 'C' }, 'trainee:1');
+    for (const at of [seconds(5), minutes(1)]) {
+      session.advanceTo(ms(at));
+      const titles = listPagerMessages(session.frame().world, translateEnglish).map(({ title }) => title);
+      expect(titles.join()).not.toMatch(/Service at risk|Redundancy restored/);
+    }
   });
 
   it('distinguishes a missing NLB host from a missing standby node', () => {

@@ -1,7 +1,7 @@
 import { createPagerCard, formatJobName, type PagerCard, type PagerSeverity, translateFor } from '#content';
 import { type DomainEvent, findMaintenanceWindow, isTraineeCause, type JobId, type World } from '#domain';
 import type { RiskReportingMode } from '#domain/selectors';
-import { eventsSinceRunStart } from '#domain/selectors';
+import { eventsSinceRunStart, isMomentaryRisk } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import { type SimTime, toPlainText } from '#kernel';
 import type { ColleagueMistakeRef } from '#levels';
@@ -63,6 +63,7 @@ export interface PagerOptions {
 export type PagerWorldState = Pick<World, 'events' | 'now' | 'year' | 'generation'> & {
   readonly cluster?: World['cluster'];
   readonly ledger?: World['ledger'];
+  readonly queue?: World['queue'];
   /** When the downtime budget of a year or a shift ran out. */
   readonly budgetEndedAt?: number | null;
   /** The risks that are open now. A risk alert then omits those that have been removed. */
@@ -196,7 +197,9 @@ function listAlerts(
   const others = events
     .filter(({ type }) => type !== 'network.down' && (type !== 'users.lost' || !hasLateCalls))
     .filter((event) => !isRestoredEmpty(event, events) && !isFailedAttempt(event, events))
-    .filter((event) => !isAutomaticCheck(event) && !isColleagueJob(event, events))
+    .filter(
+      (event) => !isAutomaticCheck(event) && !isColleagueJob(event, events) && !isMomentaryRisk(event, world),
+    )
     .filter(
       ({ type, subject }) => subject !== unwatchedGroup && unreportedEvents[monitoring]?.test(type) !== true,
     );
