@@ -6,11 +6,11 @@ import {
   quorumResource,
   rows,
 } from '#domain/selectors';
-import type { Translate } from '#i18n';
 import { type Html, html, table } from './html.ts';
+import type { Wording } from './wording.ts';
 
 /** States the products, the quorum, and where each service runs. */
-export function renderSummary(world: World, translate: Translate): Html {
+export function renderSummary(world: World, { translate, formatNumber }: Wording): Html {
   const say = (key: string, values = {}) => translate(`report:cluster.${key}`, values);
   const nameAll = (ids: readonly NodeId[]) => ids.map((id) => world.entities.node[id]?.name).join(', ');
   const exchange = rows(world, 'node').find((node) => node.exchange !== null)?.exchange;
@@ -24,7 +24,7 @@ export function renderSummary(world: World, translate: Translate): Html {
   const quorum = (findWitnessResource(world) ?? quorumResource(world))?.name ?? say('noWitness');
   const services = listServices(world).flatMap(({ name, users, group: id }) => {
     const group = world.entities.group[id];
-    return group ? [[name, users, nameAll([group.owner]), nameAll(group.preferredOwners)]] : [];
+    return group ? [[name, formatNumber(users), nameAll([group.owner]), nameAll(group.preferredOwners)]] : [];
   });
   return html`<p>${products.filter(Boolean).join(', ')}</p>
 ${world.cluster && html`<p>${say('quorum', { quorum: witness?.kind === 'share' ? `${quorum} (${witness.path})` : quorum })}</p>`}

@@ -20,7 +20,8 @@ export interface ReportContents {
   readonly runbook?: Runbook | undefined;
 }
 
-function renderCluster(world: World, { translate }: Wording): Html {
+function renderCluster(world: World, wording: Wording): Html {
+  const { translate } = wording;
   const say = (key: string) => translate(`report:cluster.${key}`, {});
   const cables = rows(world, 'cable').map(({ cableKind, from, to }) => [
     translate(`failure-test:part.cable.${cableKind}`, {}),
@@ -30,7 +31,7 @@ function renderCluster(world: World, { translate }: Wording): Html {
     ([site, racks]) =>
       html`<p>${translate('report:cluster.site', { site, racks: racks.join(', '), count: racks.length })}</p>`,
   );
-  return html`${renderSummary(world, translate)}
+  return html`${renderSummary(world, wording)}
 <figure>${drawCabling(toCabling({ devices: rows(world, 'device'), cables: rows(world, 'cable') }), translate)}</figure>${sites}
 <h3>${translate('handout:addresses.title', {})}</h3>${renderAddressTable(readAddressPlan(world), translate)}
 <h3>${say('cabling')}</h3>${table(['cable', 'from', 'to'].map(say), cables)}`;

@@ -7,6 +7,7 @@ import {
   getFaultEndMessageParams,
 } from '#content';
 import type { CommandType, DomainEvent } from '#domain';
+import { CUMULATIVE_UPDATE_ID } from '#domain/selectors';
 import type { CommandLines, Interruption, Runbook, RunbookEntry, RunbookStep } from '#session';
 import { type Html, html } from './html.ts';
 import type { Wording } from './wording.ts';
@@ -55,13 +56,20 @@ function renderEntry(entry: RunbookEntry, { events, startsAt }: Runbook, wording
     values.length > 0 &&
     html`<dt>${say(key)}</dt><dd>${values.map((value) => html`<div>${value}</div>`)}${lines && renderLines(lines, wording)}</dd>`;
   const interruptions = entry.interruptions.map((one) => describeInterruption(one, wording));
+  if (entry.kind === 'existing')
+    return html`<li class="event"><h3>${say('existing')}</h3><dl>${fact('affected', interruptions)}</dl></li>`;
   const results = entry.results.map(describe);
   const time = html`<small>${say('time', { time: formatDuration(entry.at - startsAt) })}</small>`;
   const affected = fact('interrupted', interruptions.length > 0 ? interruptions : [say('nobody')]);
   if (entry.kind === 'event')
     return html`<li class="event"><h3>${say('event', { event: describe(entry.event) })}</h3>${time}<dl>${fact('outcome', results)}${affected}</dl></li>`;
+  const checks = [
+    ...(results.length > 0 ? results : [say(expectedStates[entry.command.type] ?? 'noError', entry.command)]),
+    ...entry.pausedNodes.map((node) => say('isPaused', { node })),
+    ...entry.updatedNodes.map((node) => say('hasUpdate', { node, update: CUMULATIVE_UPDATE_ID })),
+  ];
   return html`<li><h3>${say('step', { number: entry.number, step: describeCommand(entry.command, translate) })}</h3>${time}${entry.lines ? renderLines(entry.lines, wording) : renderPlace(entry, wording)}
-<dl>${fact('check', results.length > 0 ? results : [say(expectedStates[entry.command.type] ?? 'noError', entry.command)], entry.checkLines)}${affected}</dl></li>`;
+<dl>${fact('check', checks, entry.checkLines)}${affected}</dl></li>`;
 }
 
 export function renderRunbook(runbook: Runbook, wording: Wording): Html {
@@ -70,7 +78,8 @@ export function renderRunbook(runbook: Runbook, wording: Wording): Html {
   const { entries, lostUserMs, weaknesses, placeholders } = runbook;
   const notes = [
     say('lead'),
-    placeholders.length > 0 && say('placeholders', { names: placeholders.join(', ') }),
+    placeholders.length > 0 &&
+      say('placeholders', { names: placeholders.join(', '), count: placeholders.length }),
     runbook.isPartial && say('partial'),
     runbook.wasInProgress && say('inProgress'),
   ];

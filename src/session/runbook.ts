@@ -11,9 +11,12 @@ import {
   CUMULATIVE_UPDATE_ID,
   faultIdStartedBy,
   getLossWeightedUserCount,
+  getUpdateStatus,
   isIncidentCommand,
   listServices,
   lostUserMs,
+  mergeRanges,
+  rows,
   STORAGE_ACCOUNT_NAME,
 } from '#domain/selectors';
 import { hours } from '#kernel';
@@ -54,12 +57,20 @@ export interface RunbookStep extends Effects {
   readonly lines: CommandLines | null;
   /** The read-only lines that show its results. */
   readonly checkLines: CommandLines | null;
+  /** The nodes that rejoin the cluster because of it, and are still paused (N-9). */
+  readonly pausedNodes: readonly string[];
+  /** The nodes on which the cumulative update takes effect, because it restarts them (WS-56). */
+  readonly updatedNodes: readonly string[];
   /** Where it is done if it has no lines, and on which server or device, if that matters. */
   readonly place: 'console' | 'rack' | 'device' | 'request';
   readonly server: string;
 }
 
-export type RunbookEntry = RunbookStep | (Effects & { readonly kind: 'event'; readonly event: DomainEvent });
+export type RunbookEntry =
+  | RunbookStep
+  | (Effects & { readonly kind: 'event'; readonly event: DomainEvent })
+  /** The outage with which the run began. */
+  | (Effects & { readonly kind: 'existing' });
 
 export interface Runbook {
   readonly entries: readonly RunbookEntry[];
@@ -159,6 +170,8 @@ function listHappenings(session: Session, events: readonly DomainEvent[]) {
           command,
           lines,
           checkLines: null,
+          pausedNodes: [],
+          updatedNodes: [],
           place,
           server,
           ...effects,
@@ -169,19 +182,28 @@ function listHappenings(session: Session, events: readonly DomainEvent[]) {
   });
 }
 
-function sumInterruptions(
-  world: World,
-  isOwn: (cause: Cause, at: number) => boolean,
-): readonly Interruption[] {
+type Interval = World['ledger']['entries'][number];
+
+/** Lists the intervals of downtime since the start, including the ongoing ones. */
+function listIntervals(start: World, world: World): readonly Interval[] {
   const open = Object.entries(world.ledger.open).map(([evs, outage]) => ({
     ...outage,
-    evs,
+    evs: evs as Interval['evs'],
     to: world.now,
     isOpen: true,
   }));
-  const own = [...world.ledger.entries, ...open].filter(
-    (one) => getLossWeightedUserCount(one) > 0 && isOwn(one.cause, one.from),
+  return [...world.ledger.entries, ...open].filter(
+    (one) => getLossWeightedUserCount(one) > 0 && one.from >= start.now,
   );
+}
+
+/** Whether an interval is part of an outage that has lasted since the start. */
+function isSinceStart(start: World, intervals: readonly Interval[], { evs, from }: Interval): boolean {
+  const [first] = mergeRanges(intervals.filter((one) => one.evs === evs).map((one) => [one.from, one.to]));
+  return evs in start.ledger.open && first?.[0] === start.now && from <= first[1];
+}
+
+function sumInterruptions(world: World, own: readonly Interval[]): readonly Interruption[] {
   return [...new Set(own.map(({ evs }) => evs))].map((id) => {
     const intervals = own.filter(({ evs }) => evs === id);
     return {
@@ -203,6 +225,20 @@ function selectResults(events: readonly DomainEvent[]): readonly DomainEvent[] {
   return (last.length > MAX_RESULTS && others.length > 0 ? others : last).slice(-MAX_RESULTS);
 }
 
+/** Finds what to expect of the nodes that a step has started. `caused` are the events that it led to. */
+function listNodeResults(before: World, after: World, caused: readonly DomainEvent[]) {
+  const listNodes = (type: DomainEvent['type']) =>
+    rows(after, 'node').filter(({ id }) => caused.some((one) => one.type === type && one.subject === id));
+  const isUpdated = (name: string) =>
+    getUpdateStatus(before, name) !== 'installed' && getUpdateStatus(after, name) !== 'missing';
+  return {
+    pausedNodes: listNodes('node.joined').flatMap(({ name, paused }) => (paused ? name : [])),
+    updatedNodes: listNodes('computer.started')
+      .map(({ name }) => name)
+      .filter(isUpdated),
+  };
+}
+
 /** Advances until the last step has finished. */
 export function finishWork(target: ScriptTarget): World {
   simulateUntil(target, target.world().now + MAX_FINISH_MS, () => isAtRest(target.world(), 'work'));
@@ -216,11 +252,16 @@ export function createRunbook(session: Session): Runbook {
   const world = finishWork(worldToScriptTarget(present));
   const events = world.events.slice(start.events.length);
   const happenings = listHappenings(session, events);
-  // What has no listed cause belongs to the latest entry before it.
+  const findCause = (cause: Cause, at: number) =>
+    happenings.findLast(({ key, entry }) => key === toKey(cause) && entry.at <= at);
+  const intervals = listIntervals(start, world);
+  const existing = intervals.filter(
+    (one) => findCause(one.cause, one.from) === undefined && isSinceStart(start, intervals, one),
+  );
+  const added = intervals.filter((one) => !existing.includes(one));
+  // Anything else that has no listed cause belongs to the latest entry before it.
   const findOwner = (cause: Cause, at: number) =>
-    happenings.findLast(({ key, entry }) => key === toKey(cause) && entry.at <= at) ??
-    happenings.findLast(({ entry }) => entry.at <= at) ??
-    happenings[0];
+    findCause(cause, at) ?? happenings.findLast(({ entry }) => entry.at <= at) ?? happenings[0];
   const entries = happenings.map((happening, index): RunbookEntry => {
     const caused = events.filter(
       (event) =>
@@ -232,16 +273,30 @@ export function createRunbook(session: Session): Runbook {
     const results = selectResults(caused);
     const interruptions = sumInterruptions(
       world,
-      (cause, at) => at >= start.now && findOwner(cause, at) === happening,
+      added.filter(({ cause, from }) => findOwner(cause, from) === happening),
     );
     const entry = { ...happening.entry, results, interruptions };
-    if (entry.kind === 'event') return entry;
+    if (entry.kind !== 'step') return entry;
     const after = happenings.slice(index + 1).find(({ before }) => before)?.before ?? world;
-    return { ...entry, checkLines: findCheckLines(after, entry.command, results) };
+    const nodes = listNodeResults(happening.before ?? start, after, caused);
+    return {
+      ...entry,
+      ...nodes,
+      checkLines: findCheckLines(after, entry.command, results, nodes.updatedNodes),
+    };
   });
-  const typed = entries.flatMap((entry) => (entry.kind === 'step' && entry.lines?.lines) || []).join('\n');
+  const typed = entries
+    .flatMap((entry) => (entry.kind === 'step' ? [entry.lines, entry.checkLines] : []))
+    .flatMap((one) => one?.lines ?? [])
+    .join('\n');
+  const outage: RunbookEntry = {
+    kind: 'existing',
+    at: start.now,
+    results: [],
+    interruptions: sumInterruptions(world, existing),
+  };
   return {
-    entries,
+    entries: existing.length > 0 ? [outage, ...entries] : entries,
     startsAt: start.now,
     events: world.events,
     lostUserMs: lostUserMs(world) - lostUserMs(start),

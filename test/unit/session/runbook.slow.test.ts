@@ -146,6 +146,40 @@ describe('a runbook', () => {
     }
   });
 
+  it('checks the update and the paused state after the restart of a drained node', () => {
+    const session = rehearse(start({ ...london, generation: 'current' }), [
+      { type: 'drainNode', node: A, to: B },
+      { type: 'installUpdate', node: A },
+      { type: 'restartComputer', node: A },
+      { type: 'resumeClusterNode', node: A, failback: 'immediate' },
+      { type: 'restartComputer', node: A },
+    ]);
+    const runbook = createRunbook(session);
+    const none = { pausedNodes: [], updatedNodes: [] };
+    expect(runbook.entries).toMatchObject([none, none, { pausedNodes: [A], updatedNodes: [A] }, none, none]);
+    expectChecksToRun(session, runbook);
+    const page = render({ title: '', runbook });
+    expect(page).toContain(`Get-HotFix -Id KB5099001 -ComputerName ${A}`);
+    expect(page).toContain(`The state of ${A} is Paused.`);
+    expect(page).toContain('Replace KB5099001 with your own value.');
+  });
+
+  it.each([
+    ['en', '1,200', 'its preferred owners'],
+    ['de', '1.200', 'die bevorzugten Besitzer'],
+  ] as const)(
+    'groups the digits of a number of users, and names what was assumed (%s)',
+    (language, users, assumed) => {
+      const session = start({ ...london, generation: 'current', services: [{ name: MAIL, users: 1200 }] });
+      const cluster = { world: session.frame().world, trials: [] };
+      const runbook = createRunbook(rehearse(session, [{ type: 'moveGroup', group: MAIL, to: C }]));
+      const page = render({ title: '', cluster, runbook }, language).replace(/<svg.*<\/svg>/s, '');
+      expect(page).toContain(`>${users}</td>`);
+      expect(page).not.toMatch(/\b1200\b/);
+      expect(page).toContain(assumed);
+    },
+  );
+
   it('leaves out rejected and undone steps, and shows a fault as an event with the failure test’s downtime', () => {
     const session = start();
     session.submit({ type: 'resumeNode', node: 'MISSING' }, 'trainee:1');
