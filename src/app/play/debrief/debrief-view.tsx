@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
-import { getLevelActivity, type Moment } from '#session';
+import { findManualRecoveries, getLevelActivity, type Moment } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
@@ -86,6 +86,10 @@ function LabDebrief(props: DebriefViewProps) {
     [session, i18n.language, world],
   );
   const findings = useMemo(() => analyzeCase(session.level, world, text), [session, world, text]);
+  const manualRecoveries = useMemo(
+    () => [...findManualRecoveries(session, report.causes).keys()],
+    [session, report],
+  );
   const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
   const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
   const replays = useBackgroundReplays(session);
@@ -142,6 +146,7 @@ function LabDebrief(props: DebriefViewProps) {
               isReplayOpen={isReplayOpen}
               onToggleReplay={toggleReplay}
               hasUsers={report.served}
+              manualRecoveries={manualRecoveries}
               notes={listTimelineNotes(
                 findings,
                 replays.search,

@@ -177,7 +177,7 @@ function Phases({ periods, scale }: { readonly periods: readonly Outage[]; reado
   return listPhases(periods).map(({ fromMs, toMs, kind }) => {
     const left = Math.max(0, scale.timeToX(fromMs));
     const width = Math.min(scale.width, scale.timeToX(toMs)) - left;
-    const name = translate(downtimeKindMessageKey(kind), {});
+    const name = translate(kind === 'manual' ? 'debrief:ledger.manual' : downtimeKindMessageKey(kind), {});
     const text = [`${name} · ${formatDuration(toMs - fromMs)}`, name].find(
       (one) => scale.textWidth(one) <= width,
     );

@@ -39,7 +39,8 @@ export interface Outage {
   readonly users: number;
   /** The weighted user count, if some users lost only part of their service. */
   readonly counted?: number;
-  readonly kind: DowntimeKind;
+  /** `manual` is a recovery that the trainee's command started. */
+  readonly kind: DowntimeKind | 'manual';
 }
 
 /** Maps event type prefixes to lanes. Other events are omitted from the timeline. */
@@ -163,6 +164,17 @@ export function listOutages(world: World): readonly Outage[] {
     .filter((outage) => outage.toMs > outage.fromMs)
     .toSorted((a, b) => a.fromMs - b.fromMs);
 }
+
+/** Marks the recoveries that lie within one of the periods that the trainee started. */
+export const withManualRecoveries = (
+  outages: readonly Outage[],
+  manual: readonly Pick<Outage, 'fromMs' | 'toMs'>[],
+): readonly Outage[] =>
+  outages.map((one) =>
+    one.kind === 'failover' && manual.some(({ fromMs, toMs }) => fromMs <= one.fromMs && one.toMs <= toMs)
+      ? { ...one, kind: 'manual' }
+      : one,
+  );
 
 /**
  * Adds up the outages of all virtual servers, and returns periods that do not overlap. Each has the category of

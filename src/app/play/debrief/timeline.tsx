@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
+import type { DowntimeCauseRow, World } from '#domain';
 import { listDetectedNodeFailures } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { ToggleButton } from '../../shell/controls/button.tsx';
@@ -24,6 +24,7 @@ import {
   type TimelineMark,
   type TimelineNote,
   timelineLaneIds,
+  withManualRecoveries,
 } from './timeline-model.ts';
 import { TIMELINE_HEIGHTS } from './timeline-scale.ts';
 import { describeOutages, formatRunTime } from './timeline-text.ts';
@@ -44,16 +45,21 @@ export function DebriefTimeline(props: {
   /** Whether any users connected during the run. */
   readonly hasUsers: boolean;
   readonly notes: readonly TimelineNote[];
+  /** The periods of recovery that the trainee started. */
+  readonly manualRecoveries: readonly DowntimeCauseRow[];
   readonly formatEvent: EventFormatter;
   /** The reference run. Null until it has been computed, and while the trainee's run is in progress. */
   readonly reference: ReferenceTimeline | null;
   readonly formatReferenceEvent: EventFormatter;
 }) {
   const { t } = useTranslation('debrief');
-  const { world, at, formatEvent, reference, isReplayOpen } = props;
+  const { world, at, formatEvent, reference, isReplayOpen, manualRecoveries } = props;
   const endMs = Math.max(1, world.now);
   const marks = useMemo(() => createTimelineMarks(world.events), [world]);
-  const outages = useMemo(() => sumOutages(listOutages(world)), [world]);
+  const outages = useMemo(
+    () => sumOutages(withManualRecoveries(listOutages(world), manualRecoveries)),
+    [world, manualRecoveries],
+  );
   const referenceOutages = useMemo(() => sumOutages(reference?.outages ?? []), [reference]);
   const stops = useMemo(() => listSliderStops(marks, endMs), [marks, endMs]);
   const incidentRange = useMemo(() => getIncidentTimeRange(outages, marks, endMs), [outages, marks, endMs]);
@@ -190,7 +196,25 @@ export function DebriefTimeline(props: {
           </>
         )}
       </p>
+      <ResolvedCauses world={world} notes={props.notes} />
     </div>
+  );
+}
+
+/** Lists when each of several causes was resolved, because the chart omits the labels that would overlap. */
+function ResolvedCauses({
+  world,
+  notes,
+}: {
+  readonly world: World;
+  readonly notes: readonly TimelineNote[];
+}) {
+  const resolved = notes.filter(({ tone }) => tone === 'good').toSorted((a, b) => a.at - b.at);
+  if (resolved.length < 2) return null;
+  return (
+    <p className="debrief-when">
+      {resolved.map(({ at, text }) => `${formatRunTime(world, at)} ${text}`).join(' · ')}
+    </p>
   );
 }
 
