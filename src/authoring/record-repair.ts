@@ -2,7 +2,7 @@ import type { Command } from '#domain';
 import { areObjectivesMet, isIncidentCommand } from '#domain/selectors';
 import { HOUR_MS } from '#kernel';
 import { msToDuration, type ScriptStepInput } from '#levels';
-import type { Session } from '#session';
+import { listCausesFixedBy, type Session } from '#session';
 import { recordSolutionSteps } from './recording.ts';
 
 /** The shortest time limit of a lab. */
@@ -26,17 +26,26 @@ export function recordRepair(session: Session): RecordedRepair | null {
   const causes = (world.goal.incident?.causes ?? []).toSorted(
     (a, b) => Number(a.fixedAt) - Number(b.fixedAt),
   );
+  const deeds = session
+    .deeds()
+    .filter(({ command }) => !isIncidentCommand(command.type))
+    .map((entry) => ({ ...entry, neededBy: causes.length > 1 ? listCausesFixedBy(session, entry) : [] }));
   const fixes = causes.map(({ id, fixedAt }, index) => {
-    // A technician works in the background, so a command cannot always be assigned to a single cause.
+    // A command that no cause needs, such as one that restores service afterward, is assigned by its time.
     const until = index === causes.length - 1 ? tookMs : Number(fixedAt);
-    const commands = session
-      .deeds()
-      .filter(({ at, command }) => at <= until && !isIncidentCommand(command.type));
-    const own = commands.filter(({ at }) => at > (causes[index - 1]?.fixedAt ?? -1));
+    const since = causes[index - 1]?.fixedAt ?? -1;
+    const commands = deeds.filter(
+      ({ at, neededBy }) => neededBy.includes(id) || (neededBy.length === 0 && at <= until),
+    );
+    const own = commands.filter(({ at, neededBy }) => neededBy.length > 0 || at > since);
     return [id, (own.length > 0 ? own : commands).map(({ command }) => command)];
   });
   return {
-    steps: recordSolutionSteps(session),
+    steps: recordSolutionSteps(session).map(({ untilObjective, ...step }, index) => {
+      // An objective that the previous command met immediately is nothing to wait for, and would bind Help to that order.
+      const metAt = world.goal.objectives.find(({ id }) => id === untilObjective)?.metAt;
+      return metAt === undefined || metAt === deeds[index - 1]?.at ? step : { ...step, untilObjective };
+    }),
     deadline: msToDuration(
       Math.max(MIN_LAB_DEADLINE_MS, Math.ceil((DEADLINE_FACTOR * tookMs) / HOUR_MS) * HOUR_MS),
     ),

@@ -86,6 +86,7 @@ export {
   findVersionMismatch,
 } from './counterfactual/recovery-attempts.ts';
 export type { Moment } from './counterfactual/replay-without.ts';
+export { listCausesFixedBy } from './counterfactual/replay-without.ts';
 export { isRepairCall, listOwnActions } from './counterfactual/suspect-actions.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export { EngineError } from './engine-error.ts';

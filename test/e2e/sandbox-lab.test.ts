@@ -125,3 +125,46 @@ it('turns a configuration mistake on a current cluster into a lab', async () => 
   await page.getByText(/^Windows PowerShell: The heartbeat threshold/).waitFor();
   expect(await page.locator('main').innerText()).not.toMatch(/Exchange|mailbox/);
 });
+
+it('leads with the cause of the outage, and gives each cause its own repair', async () => {
+  const page = await openPage();
+  const enter = async (...lines: readonly string[]) => {
+    await new DesktopDriver(page).openScreen('NODE1');
+    for (const line of lines) {
+      await page.getByLabel(/^Command line on NODE1/).fill(line);
+      await page.keyboard.press('Enter');
+    }
+  };
+  await page.goto(`${fixture.server.url}/#/sandbox/file-server`);
+  await enter('Suspend-ClusterNode NODE2; Stop-ClusterGroup FS1');
+  await button(page, 'Save as lab').click();
+  await page.getByRole('heading', { name: /^Additional problems/ }).waitFor();
+  await button(page, 'Create lab').click();
+  const repair = ['Resume-ClusterNode NODE2', 'Start-ClusterGroup FS1'];
+  await button(page, 'Record repair').click();
+  await enter(...repair);
+  await button(page, 'Close incident…').waitFor();
+  await page.getByRole('link', { name: 'Stop recording' }).click();
+  await button(page, 'Save repair').click();
+  await button(page, 'Validate').and(page.locator(':not([aria-disabled])')).click();
+  await page.locator('.own-verdict[data-proved=true]').waitFor();
+
+  await button(page, 'Preview').click();
+  await button(page, 'Enter the rack room').click();
+  await enter(...repair);
+  await button(page, 'Close incident…').click();
+  await page.getByLabel('Faulty component').selectOption('FS1');
+  await page.getByLabel('Root cause').selectOption('takenOffline');
+  await button(page, 'Submit report').click();
+  await page.getByRole('link', { name: 'View debrief' }).first().click();
+  await expandDebrief(page);
+  await page.locator('.timeline-phase[data-kind=manual]').waitFor({ state: 'attached' });
+  const text = await page.locator('main').innerText();
+  expect(text).toMatch(/Resolved: Node paused \(NODE2\) · .*Resolved: /);
+  expect(text).not.toContain('Automatic recovery');
+  const fixes = page.locator('.case-card', { hasText: 'The right fix' }).getByRole('listitem');
+  expect(await fixes.allInnerTexts()).toEqual([
+    expect.stringContaining('FS1'),
+    expect.stringContaining('NODE2'),
+  ]);
+});

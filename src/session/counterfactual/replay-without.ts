@@ -10,7 +10,7 @@ import { getWorldAtLogStart } from '../initial-world.ts';
 import type { Session } from '../session-types.ts';
 import { advanceWorld } from '../timeline.ts';
 import { findRedirectedFault, startReplay } from './replay-start.ts';
-import type { WorkBudget } from './work-budget.ts';
+import { WorkBudget } from './work-budget.ts';
 
 export type LogEntry = CommandLogEntry<Command>;
 
@@ -112,6 +112,14 @@ export function replayWithout(
       isComplete: false,
     }
   );
+}
+
+/** Lists the IDs of the causes that a run would not have fixed without one of its commands. */
+export function listCausesFixedBy(session: Session, entry: LogEntry): readonly string[] {
+  const end = session.frame().world;
+  const replay = replayUntil(session, [entry], { at: end.now + GRACE_MS }, new WorkBudget(), true);
+  const unfixed = listUnfixedRequiredCauseIds(end);
+  return listUnfixedRequiredCauseIds(replay).filter((id) => !unfixed.includes(id));
 }
 
 function measureWithout(session: Session, omitted: readonly LogEntry[], budget: WorkBudget): OmissionReplay {

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { planWeaknessChange, validateLevel } from '#authoring';
+import { planWeaknessChange, recordRepair, validateLevel } from '#authoring';
 import { getLevelDisclosure } from '#cluster-view';
 import { type Command, type WeaknessId, weaknessIds } from '#domain';
 import { gradeDiagnosis, isPossibleCause } from '#domain/selectors';
@@ -8,16 +8,20 @@ import { MINUTE_MS, ms } from '#kernel';
 import { parseClusterDescription } from '#levels';
 import {
   createClusterLevel,
+  createRunbook,
   createSession,
+  findManualRecoveries,
   followHelp,
   listOpenRisks,
   SANDBOX_SEED,
   type Session,
 } from '#session';
+import { listOutages, withManualRecoveries } from '../../../src/app/play/debrief/timeline-model.ts';
 import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { analyzeRun, type RunAnalysis } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import { mistakeKinds } from '../../../src/app/sandbox/lab/mistake-kinds.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
+import { planHelp } from '../../../src/session/help/plan-help.ts';
 import {
   compileWithFaultyRuns,
   createFiles,
@@ -72,11 +76,14 @@ function expectWorkingLab(analysis: RunAnalysis, repair: readonly Command[] = []
   for (const {
     kinds: [cause = 'falseAlarm'],
     components: [component = ''],
+    isAdditional,
   } of analysis.causes) {
     const trainee = recording.fork(worldOf(recording).now);
     expect(isPossibleCause(worldOf(trainee), cause)).toBe(true);
     submit(trainee, { type: 'closeIncident', component, cause });
-    expect(gradeDiagnosis(worldOf(trainee))?.grade).toBe('correct');
+    expect(gradeDiagnosis(worldOf(trainee))).toMatchObject(
+      isAdditional ? { namedRole: 'contributing' } : { grade: 'correct' },
+    );
   }
 }
 
@@ -122,7 +129,10 @@ describe('the causes of a lab', () => {
     const run = start(sandboxesByGeneration[generation][0]);
     submit(run, pause, { type: 'offlineGroup', group });
     const analysis = analyzeRun(run);
-    expect(analysis.causes[1]).toMatchObject({ kinds: ['takenOffline'], fixed: [{ group }] });
+    expect(analysis.causes).toMatchObject([
+      { kinds: ['takenOffline'], fixed: [{ group }] },
+      { kinds: ['nodePaused'], isAdditional: true },
+    ]);
     expectWorkingLab(analysis, [{ type: 'onlineGroup', group }]);
   });
 
@@ -153,6 +163,73 @@ describe('the causes of a lab', () => {
     expect(analysis.causes).toMatchObject([{ kinds: ['restartPolicy'] }]);
     expect(createFiles(analysis)['text.en.yaml']).not.toMatch(/No users/);
     expectWorkingLab(analysis);
+  });
+});
+
+describe('a lab with an outage and a harmless mistake', () => {
+  const resume: Command = { type: 'resumeClusterNode', node: 'HAM-FS3' };
+  const online: Command = { type: 'onlineGroup', group: 'HOMES' };
+
+  function record(pauseMs: number) {
+    const nodes = ['HAM-FS1', 'HAM-FS2', 'HAM-FS3'];
+    const description = { generation: 'current', nodes, services: [{ name: 'HOMES', users: 1200 }] };
+    const level = createClusterLevel(unwrap(parseClusterDescription(description)), 'sandbox.own-1');
+    const run = createSession({ level, seed: SANDBOX_SEED });
+    submit(
+      run,
+      { type: 'pauseNode', node: 'HAM-FS3' },
+      { type: 'offlineResource', resource: 'Cluster Disk 2' },
+    );
+    const files = createFiles(analyzeRun(run));
+    const recording = openRecording(files);
+    for (const command of [resume, online]) {
+      wait(recording, pauseMs);
+      submit(recording, command);
+    }
+    wait(recording, MINUTE_MS);
+    return { files, recording };
+  }
+
+  it.each([0, 20_000])(
+    'begins with the outage, and gives each cause its own repair (%i ms apart)',
+    (pauseMs) => {
+      const { files, recording } = record(pauseMs);
+      expect(worldOf(recording).goal.incident?.causes).toMatchObject([
+        { role: 'root', kind: 'takenOffline' },
+        { role: 'contributing', kind: 'nodePaused' },
+      ]);
+      expect(recordRepair(recording)?.fixes).toEqual({ 'cause-1': [online], 'cause-2': [resume] });
+      const level = compileWithFaultyRuns(finishLab(files, recording));
+      expect(validateLevel(level, { seeds: 1, deepSeeds: 1 }).faults).toEqual([]);
+      const objectives = level.texts['en']?.objectives;
+      expect(objectives?.['repair-1']?.hints[0]).toContain('before the outage');
+      expect(objectives?.['repair-2']?.hints[0]).toContain('did not cause the outage');
+      const { steps } = planHelp(createSession({ level, seed: 1 }), { focus: 'repair-1' });
+      expect(steps[0]?.command).toEqual(online);
+    },
+  );
+
+  it('neither blames the repair for the outage nor calls it automatic', () => {
+    const { recording } = record(20_000);
+    const { lostUserMs, causes } = recording.report();
+    expect(createRunbook(recording)).toMatchObject({
+      lostUserMs,
+      entries: [
+        { kind: 'existing', interruptions: [{ users: 1200, userMs: lostUserMs }] },
+        { command: resume, interruptions: [] },
+        { command: online, interruptions: [] },
+      ],
+    });
+    const manual = [...findManualRecoveries(recording, causes).keys()];
+    const phases = withManualRecoveries(listOutages(worldOf(recording)), manual);
+    expect([...new Set(phases.map(({ kind }) => kind))]).toEqual(['diagnosis', 'manual']);
+  });
+
+  it('keeps a mistake as a root cause if it turns a failure into an outage', () => {
+    const run = start();
+    submit(run, { type: 'pauseNode', node: 'NODE2' });
+    injectFaults(run, [{ fault: 'power', target: { kind: 'node', node: 'NODE1' } }]);
+    expect(analyzeRun(run).causes.map(({ isAdditional }) => isAdditional)).toEqual([undefined, undefined]);
   });
 });
 

@@ -6,6 +6,7 @@ import type { Session } from '#session';
 import { listFaultCauses } from './fault-causes.ts';
 import type { LabCause, UngradedCause } from './lab-cause.ts';
 import { listMistakeCauses } from './mistake-causes.ts';
+import { rankCauses } from './rank-causes.ts';
 
 /** The time between the present and the start of the lab, in which the latest fault shows its symptoms. */
 export const SETTLE_MS = 20 * MINUTE_MS;
@@ -18,7 +19,7 @@ export interface RunAnalysis {
   readonly session: Session;
   /** The world before the first cause, which trainees must restore. */
   readonly healthy: World;
-  /** The causes, oldest first. */
+  /** The root causes, and then the additional problems, each oldest first. */
   readonly causes: readonly LabCause[];
   readonly ungraded: readonly UngradedCause[];
 }
@@ -43,7 +44,12 @@ export function analyzeRun(run: Session): RunAnalysis {
     ...found.filter((one) => 'reason' in one),
     ...guessable.map(({ summary }) => ({ summary, reason: 'guessable' }) as const),
   ];
-  return { session, healthy: causes[0]?.before ?? worldOf(run), causes, ungraded };
+  return {
+    session,
+    healthy: causes[0]?.before ?? worldOf(run),
+    causes: rankCauses(run, start, causes),
+    ungraded,
+  };
 }
 
 /** Lists the servers that have been stopped since before the first cause. No objective restores them. */

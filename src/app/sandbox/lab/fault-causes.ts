@@ -1,7 +1,14 @@
 import { type FaultKind, faultSpecs, findAffectedObjectName, type PortId, type World } from '#domain';
 import { canTraineeRepair, causeKindsByFault, isSwitchOrHub, listFaultComponents } from '#domain/selectors';
 import { ms } from '#kernel';
-import { type ActiveFault, findLogEntry, isFaultPresent, listActiveFaults, type Session } from '#session';
+import {
+  type ActiveFault,
+  findLogEntry,
+  fullLog,
+  isFaultPresent,
+  listActiveFaults,
+  type Session,
+} from '#session';
 import { formatFault } from '../fault-labels.ts';
 import { findClues } from './find-clues.ts';
 import { type LabCause, type LabWorlds, toDeclarableComponents, type UngradedCause } from './lab-cause.ts';
@@ -34,7 +41,10 @@ export function listFaultCauses(
     if (clues.length === 0) return { summary, reason: 'noSymptoms' };
     const fixed = [{ kind: 'initialFaultRepaired', faultKind: fault, target: hit }] as const;
     const kinds = causeKindsByFault[fault];
-    return { summary, kinds, components, clues, fixed, before, injected: { ...active, hit } };
+    const logIndex = fullLog(run).findLastIndex(
+      ({ seq, command }) => seq === getSeq(id) && command.type === 'injectFault',
+    );
+    return { summary, kinds, components, clues, fixed, before, logIndex, injected: { ...active, hit } };
   });
 }
 
@@ -56,10 +66,13 @@ function findRepairTarget(world: World, { id, fault, target }: ActiveFault): str
   return ends.find((end) => !isSwitchPort(end)) ?? hit;
 }
 
-/** Returns the world just before a fault was injected. The fault's ID ends with its position in the log. */
+/** A fault's ID ends with the number of its command. */
+const getSeq = (faultId: string): number => Number(faultId.split(':').at(-1));
+
+/** Returns the world just before a fault was injected. */
 function findWorldBefore(run: Session, faultId: string): World {
   const copy = run.fork(run.frame().world.now);
-  const seq = Number(faultId.split(':').at(-1));
+  const seq = getSeq(faultId);
   // A fault from before an upgrade of the rules is no longer in the log.
   if (findLogEntry(run, seq)?.command.type === 'injectFault') copy.takeBack(seq);
   else copy.rewindTo(ms(0));

@@ -15,6 +15,10 @@ export interface LabCause {
   readonly fixed: CauseSetup['fixed'];
   /** The world just before the cause arose. */
   readonly before: World;
+  /** The position of its command in the run's full log, or -1 if the log no longer has it. */
+  readonly logIndex: number;
+  /** Whether users are down, but only because of other causes. It must be fixed, but is not a root cause. */
+  readonly isAdditional?: boolean;
   /** Whether a trainee could fix it without a diagnosis. */
   readonly isGuessable?: boolean;
   /** Present for a fault, with the name of the object whose state shows the repair. */

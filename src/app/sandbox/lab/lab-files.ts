@@ -55,8 +55,9 @@ export function createLabFiles(
     objectives: objectives.map(({ text: _, ...objective }) => objective),
     // Otherwise, reporting every possible fault to the technician could earn gold.
     constraints: [{ kind: 'noNeedlessCalls' }],
-    causes: causes.map(({ kinds: [kind, ...otherKinds], components, fixed, clues }, index) => {
-      const graded = { role: 'root', kind, ...(otherKinds.length > 0 && { otherKinds }), components };
+    causes: causes.map(({ kinds: [kind, ...otherKinds], components, fixed, clues, isAdditional }, index) => {
+      const role = isAdditional ? 'contributing' : 'root';
+      const graded = { role, kind, ...(otherKinds.length > 0 && { otherKinds }), components };
       return { id: toCauseId(index), ...graded, fixed, required: true, clues };
     }),
     past: recordHistory(analysis),
@@ -70,7 +71,7 @@ export function createLabFiles(
   const ticket = countAllAffectedUsers(world) > 0 ? 'ticket' : 'ticketWithoutOutage';
   const text = {
     title: title.slice(0, MAX_TITLE_LENGTH),
-    summary: t('lab:text.summary', { count }),
+    summary: t('lab:text.summary', { count: causes.filter(({ isAdditional }) => !isAdditional).length }),
     briefing: [t(`lab:text.${ticket}`, { count })],
     plan: sandboxText.plan,
     objectives: Object.fromEntries(objectives.map((objective) => [objective.id, objective.text])),

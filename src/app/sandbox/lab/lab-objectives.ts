@@ -28,14 +28,16 @@ export function listObjectives({ causes, healthy, session }: RunAnalysis) {
   const clue = t(
     countAllAffectedUsers(world) > 0 ? 'lab:text.repair.clue' : 'lab:text.repair.clueWithoutOutage',
   );
-  const repairs = causes.map(({ injected, clues, fixed }, index) => ({
+  const repairs = causes.map(({ injected, clues, fixed, isAdditional }, index) => ({
     id: `repair-${index + 1}`,
     need: injected === undefined ? { kind: 'causeFixed', cause: toCauseId(index) } : fixed[0],
     text: {
       title:
         causes.length > 1 ? t('lab:text.repair.numbered', { number: index + 1 }) : t('lab:text.repair.title'),
       hints: [
-        index === 0 ? clue : t('lab:text.repair.furtherClue', { previous: index }),
+        index === 0
+          ? clue
+          : t(`lab:text.repair.${isAdditional ? 'additionalClue' : 'furtherClue'}`, { previous: index }),
         describe(`lab:text.repair.${clues[0]?.kind === 'weakness' ? 'settings' : 'approach'}`),
         ['{fixes}'],
       ],

@@ -152,6 +152,7 @@ function toCause(
     clues,
     fixed,
     before,
+    logIndex: mistake.logIndex,
     isGuessable,
   };
 }

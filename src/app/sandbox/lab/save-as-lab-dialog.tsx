@@ -75,6 +75,20 @@ function CreateLabDialog({ run, onClose }: Props) {
   );
 }
 
+function CauseList({ title, causes }: { readonly title: string; readonly causes: RunAnalysis['causes'] }) {
+  if (causes.length === 0) return null;
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul>
+        {causes.map(({ summary, kinds }) => (
+          <li key={`${summary} ${kinds}`}>{summary}</li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
 function CauseSummary({ analysis }: { readonly analysis: RunAnalysis }) {
   const { t } = useTranslation('lab');
   const { causes, ungraded } = analysis;
@@ -85,12 +99,8 @@ function CauseSummary({ analysis }: { readonly analysis: RunAnalysis }) {
       {causes.length > 0 && (
         <>
           <p>{t('dialog.lead', { minutes: SETTLE_MS / 60_000 })}</p>
-          <h3>{t('dialog.graded')}</h3>
-          <ul>
-            {causes.map(({ summary, kinds }) => (
-              <li key={`${summary} ${kinds}`}>{summary}</li>
-            ))}
-          </ul>
+          <CauseList title={t('dialog.graded')} causes={causes.filter((one) => !one.isAdditional)} />
+          <CauseList title={t('dialog.additional')} causes={causes.filter((one) => one.isAdditional)} />
           {stopped.length > 0 && (
             <p className="app-notice">
               {t('dialog.stopped', { count: stopped.length, servers: stopped.join(', ') })}

@@ -13,6 +13,8 @@ import { fullLog, getInitialWorld, type Session } from '#session';
 /** A command of the instructor that has left the cluster weaker. */
 export interface Mistake {
   readonly command: Command;
+  /** Its position in the run's full log. */
+  readonly logIndex: number;
   /** The world just before the command. */
   readonly before: World;
   /** The weaknesses that it introduced and that no later command has removed. */
@@ -89,10 +91,17 @@ export function traceMistakes(run: Session, startsAt: SimTime): readonly Mistake
     const narrowed = weaknesses.some(({ weakness }) => weakness === 'ownerExcluded')
       ? undefined
       : findNarrowedOwners(command, before, end);
-    if (narrowed === undefined) return weaknesses.length === 0 ? [] : [{ command, before, weaknesses }];
+    if (narrowed === undefined)
+      return weaknesses.length === 0 ? [] : [{ command, logIndex: seq, before, weaknesses }];
     const subject = 'resource' in command ? String(command.resource) : '';
     return [
-      { command, before, narrowed, weaknesses: [{ weakness: 'ownerExcluded', subject }, ...weaknesses] },
+      {
+        command,
+        logIndex: seq,
+        before,
+        narrowed,
+        weaknesses: [{ weakness: 'ownerExcluded', subject }, ...weaknesses],
+      },
     ];
   });
 }
