@@ -13,7 +13,8 @@ cases:
   - id: objects-share-a-table-across-waits
     given: *three
     steps:
-      - run: { line: "7, 8 | % { sleep 3; [pscustomobject]@{ Pass = $_ } }", prints: "Pass\n----\n   7\n   8" }
+      - run:
+          { line: "7, 8 | % { sleep 3; [pscustomobject]@{ Pass = $_ } }", prints: "Pass\n----\n   7\n   8" }
       - run:
           line: "foreach ($role in 'FS2', 'FS1') { Move-ClusterGroup $role C }"
           prints: "Name OwnerNode State\n---- --------- -----\nFS2  C         Online\nFS1  C         Online"
@@ -21,7 +22,11 @@ cases:
   - id: a-property-of-another-type-is-null
     given: *three
     steps:
-      - run: { line: "@(Get-ClusterNode | ? { $_.OwnerGroup }).Count; $none = @(); @($none.State).Count", prints: "0\n1" }
+      - run:
+          {
+            line: "@(Get-ClusterNode | ? { $_.OwnerGroup }).Count; $none = @(); @($none.State).Count",
+            prints: "0\n1",
+          }
 
   - id: a-loop-can-poll-for-hours
     given: *three

@@ -10,7 +10,8 @@ cases:
       - move: { group: FS1, to: B }
       - wait: 5m
       - expect: { event: 1207 }
-      - computerObject: { do: restore, of: FS1 }
+      - run: { line: '@(Get-ADObject -Filter ''Name -like "FS1*"'').Count', prints: "0" }
+      - run: Get-ADObject -Filter 'Name -like "FS1*"' -IncludeDeletedObjects | Restore-ADObject
       - online: { group: FS1 }
       - within: { time: 5m, expect: { group: FS1, state: Online } }
 

@@ -7,6 +7,7 @@ import { createObject } from '../values/values.ts';
 import { clusterCmdlets } from './cluster-cmdlets.ts';
 import { computerCmdlets } from './computer-cmdlets.ts';
 import { dependencyCmdlets } from './dependency-cmdlets.ts';
+import { directoryCmdlets } from './directory-cmdlets.ts';
 import { fileCmdlets } from './file-cmdlets.ts';
 import { filterCmdlets } from './filter-cmdlets.ts';
 import { formatCmdlets } from './format-cmdlets.ts';
@@ -49,6 +50,7 @@ export const cmdlets: readonly CmdletSpec[] = [
   ...logCmdlets,
   ...serviceCmdlets,
   ...computerCmdlets,
+  ...directoryCmdlets,
   ...fileCmdlets,
   ...filterCmdlets,
   ...summaryCmdlets,
