@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 69-two-nodes-and-a-witness
 chapter: life
-course: { minutes: 10, difficulty: 1, skills: [quorum, failover], buildsOn: [68-validate-and-create] }
+course: { minutes: 15, difficulty: 1, skills: [quorum, failover], buildsOn: [68-validate-and-create] }
 generation: current
 weekday: tuesday
 starts: "09:00"

@@ -66,6 +66,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     'src/session': ['unit/session/*', 'levels/pace', 'modes/*'],
     'src/{kernel,domain,session}': [
       'unit/{domain,procedures}/**',
+      'scenarios/restoring',
       'arch/{generated-files,exhaustiveness}',
       'e2e/determinism',
       '{levels,properties}/*',
@@ -88,7 +89,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
       'e2e/{wizards-*,screens-{cluster,exchange,windows,administration}}',
       'e2e/*{console,backup,recovery,keyboard,exchange,evs}*',
       'e2e/{cluster-{application,log},event-viewer,load-balancing,majority-node-set,workstation}',
-      'e2e/{property-sheet,server-screen-size,keys-and-drags,one-screen}',
+      'e2e/{property-sheet,server-screen-size,keys-and-drags,one-screen,failover-cluster-manager}',
     ],
     'src/{rack,audio,app/play/rack-room}': ['e2e/{rack-*,office,hardware-labs,repair-by-keyboard}'],
     'src/{cluster-view,app/play/cluster-view}': ['**/*-{view,views}'],
@@ -111,7 +112,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     'src/app/handbook': ['**/handbook*'],
     'src/app/game': ['properties/run-actor', 'e2e/{two-tabs,resilience,archived-runs,imported-files}'],
     'src/app/{home,shell,platform}': [
-      'e2e/{screens-shell,navigation,course-map,daily-challenge,new-build,failed-downloads,offline,privacy}',
+      'e2e/{screens-shell,navigation,course-map,daily-challenge,new-build,failed-downloads,offline,privacy,takeover}',
     ],
     'src/app': ['unit/app/*', 'e2e/size-budgets'],
     'src/report': ['unit/session/runbook', 'unit/app/handouts', 'unit/cli/own-cluster', 'e2e/own-cluster'],

@@ -52,7 +52,9 @@ type LevelVisibility = Pick<CompiledLevel, 'showsInternals' | 'monitoring' | 'to
 export function getLevelDisclosure(level: LevelVisibility, isExam: boolean): Disclosure {
   const { monitoring = 'full', tools } = level;
   if (level.showsInternals === true && monitoring === 'full' && !isExam) return fullDisclosure;
-  const hasClusterConsole = tools.includes('cluster-administrator') || tools.includes('powershell');
+  const hasClusterConsole = (
+    ['cluster-administrator', 'failover-cluster-manager', 'powershell'] as const
+  ).some((id) => tools.includes(id));
   const isMonitored = hasClusterConsole && monitoring === 'full';
   return {
     clusterStates: hasClusterConsole && monitoring !== 'none',

@@ -10,7 +10,7 @@ it('a takeover is followed across a reload and a debrief, and ends at the form f
   const page = await sharedGamePage('#/course');
   const route = page.getByRole('region', { name: 'File server on Windows Server 2022' });
   const openMap = () => page.evaluate(`location.hash = '#/course'`);
-  await route.getByText('about 55 min · 0 of 4 completed').waitFor();
+  await route.getByText('about 60 min · 0 of 4 completed').waitFor();
   await route.getByRole('link', { name: 'Follow this route' }).press('Enter');
   await page.waitForURL(/#\/brief\/76-/);
   await waitForPendingWrites(page);

@@ -16,6 +16,7 @@ type ValueField =
   | 'minutes'
   | 'name'
   | 'objective'
+  | 'reason'
   | 'roll'
   | 'shippedAt'
   | 'source'

@@ -1,16 +1,13 @@
 import type { CommandOf, World } from '#domain';
 import { failureStatus, findNodeByName, listJobsByKind } from '#domain/selectors';
-import { hours } from '#kernel';
 import { windowsErrorCodes } from '../errors.ts';
 import { measureProgress } from '../progress.ts';
 import type { ProgramContext, ProgramResponse } from '../prompt-types.ts';
 import { warningLines } from '../responses.ts';
 import { wouldFail } from '../submit.ts';
 import type { Change, Operation } from './cmdlet-spec.ts';
+import { MAX_DURATION_MS } from './max-duration.ts';
 import { createError, formatWarning, ScriptError, toRejectionError } from './messages.ts';
-
-/** The longest that a script runs [SIM]. It is also the only limit on a cmdlet that waits for completion. */
-export const MAX_DURATION_MS = hours(24);
 
 const witnessFailures = ['witnessUnreachable', 'witnessAccessDenied', 'witnessKeyInvalid'] as const;
 

@@ -16,7 +16,7 @@ describe('disclosure', () => {
   it('hides the internals in troubleshooting and on-call levels', () => {
     expect(hidesInternals(false)).toEqual([
       5, 6, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 40, 41, 43, 45, 47, 48, 49, 50, 62, 63, 64,
-      65, 66, 67, 71, 72, 73, 75,
+      65, 66, 67, 71, 72, 73, 75, 76,
     ]);
   });
 

@@ -246,7 +246,7 @@ export const TOPICS: Readonly<Record<string, TopicContents>> = {
   'on-call/alerts': { unsafe: ['noNeedlessCalls'], cause: ['falseAlarm'], lab: [40] },
   'on-call/threshold': { weakness: ['failoverOff', 'failoversUnlimited'], page: ['failover-limits'] },
   'design-challenges/shared-parts': { lab: [55, 56, 57, 58, 59, 60] },
-  'current-clusters/votes': { weakness: ['voteRemoved'], cause: ['nodeVotes'], lab: [68] },
+  'current-clusters/votes': { weakness: ['voteRemoved'], cause: ['nodeVotes'], lab: [68, 76] },
   'current-clusters/witness': {
     weakness: ['witnessMissing', 'witnessFailed'],
     missing: ['noWitness', 'witnessOffline', 'planWitness'],

@@ -9,8 +9,8 @@ import {
   isQuarantined,
   listClusterNodes,
 } from '#domain/selectors';
+import type { Resources } from '#i18n';
 import { t } from '#i18n';
-import type { Resources } from '#i18n/resources';
 import { canManageNode, findManagedNode, getResourceLabel, MANAGEMENT_WORKSTATION } from '#session';
 import { buildOwnerFields, listRestartFields } from './cluster-paths.ts';
 import type { ConsolePath, GuidedField } from './console-path-model.ts';

@@ -1,7 +1,7 @@
 // The commands of the Actions pane and the menus, for each page and each object.
 import type { Command, ComputerNode, Group, Resource, World } from '#domain';
 import { findGroupByName, getDynamicQuorum, isQuarantined, listClusterNodes } from '#domain/selectors';
-import type { Resources } from '#i18n/resources';
+import type { Resources } from '#i18n';
 import { cmdlet, findManagedNode, literal } from '#session';
 import type { ClusterObject } from '../../cluster-administrator/model/cluster-object.ts';
 import type { DialogRequest, MissingFeature, Question } from './dialog-request.ts';

@@ -11,8 +11,8 @@ import {
   listGroupResources,
   rows,
 } from '#domain/selectors';
+import type { Resources } from '#i18n';
 import { t } from '#i18n';
-import type { Resources } from '#i18n/resources';
 import { canManageNode, findManagedNode, getResourceLabel } from '#session';
 import type { IconName, TreeNode } from '#ui';
 import { type ClusterObject, objectKey } from '../../cluster-administrator/model/cluster-object.ts';

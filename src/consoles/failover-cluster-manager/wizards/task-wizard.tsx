@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Resources } from '#i18n/resources';
+import type { Resources } from '#i18n';
 import { Button, ProgressBar, Wizard, WizardError, type WizardPage } from '#ui';
 import { getJobProgress } from '../../cluster-administrator/model/job-progress.ts';
 import { type LabelValuePairs, PropertyList } from '../../shared/property-list.tsx';

@@ -11,8 +11,8 @@ import type {
   PromptOutputText,
 } from '../../prompt-types.ts';
 import { formatValues, type OpenTable, toLineFeeds } from '../formatting.ts';
+import { MAX_DURATION_MS } from '../max-duration.ts';
 import { createFatalError } from '../messages.ts';
-import { MAX_DURATION_MS } from '../operations.ts';
 import { getSize, measureMemory, type Value } from '../values/values.ts';
 import type { Scope } from './scope.ts';
 
