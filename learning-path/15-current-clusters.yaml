@@ -1,8 +1,8 @@
 title: { en: Today’s clusters, de: Heutige Cluster }
 summary:
-  en: Run a file server cluster on Windows Server 2022 with PowerShell. You need no other module.
+  en: Run a file server cluster on Windows Server 2022. You need no other module.
   de: >-
-    Betreiben Sie mit PowerShell einen Dateiservercluster unter Windows Server 2022. Sie benötigen kein anderes
+    Betreiben Sie einen Dateiservercluster unter Windows Server 2022. Sie benötigen kein anderes
     Modul.
 standalone: true
 track: current

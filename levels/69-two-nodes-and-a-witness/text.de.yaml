@@ -14,10 +14,10 @@ briefing:
     Stimme eines Knotens, `DynamicWeight` zeigt, ob sie gerade zählt. Ein Zeuge, also ein Datenträger, eine
     Dateifreigabe oder ein Cloudspeicherkonto, liefert stattdessen eine dritte Stimme.
   - >-
-    Aufgabe: Führen Sie `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight` aus und sagen Sie voraus,
-    welcher Absturz den Cluster stoppt. Beobachten Sie beide Abstürze. Sie werden Ihnen nicht angelastet.
-    Fügen Sie dann mit `Set-ClusterQuorum` einen Zeugen hinzu. Danach fällt ein Knoten wirklich aus, und Sie
-    müssen ihn wieder in Betrieb nehmen.
+    Aufgabe: Prüfen Sie die Stimmen, etwa mit `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, und
+    sagen Sie voraus, welcher Absturz den Cluster stoppt. Beobachten Sie beide Abstürze. Sie werden Ihnen
+    nicht angelastet. Fügen Sie dann mit dem Quorum-Assistenten oder `Set-ClusterQuorum` einen Zeugen hinzu.
+    Danach fällt ein Knoten wirklich aus, und Sie müssen ihn wieder in Betrieb nehmen.
   - >-
     Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
     vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet. Auch der Failovercluster-Manager auf PC-ADMIN

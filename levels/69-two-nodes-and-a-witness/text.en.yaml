@@ -11,10 +11,10 @@ briefing:
     `DynamicWeight` shows whether that vote counts now. A witness is a disk, file share or cloud storage
     account that provides a third vote instead.
   - >-
-    Task: Run `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, and predict which crash will stop
-    the cluster. Watch both crashes, which do not count against you. Then add a witness with
-    `Set-ClusterQuorum`. A real failure will follow, after which you must return the failed node to the
-    cluster.
+    Task: Check the votes, for example with `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, and
+    predict which crash will stop the cluster. Watch both crashes, which do not count against you. Then add a
+    witness, with the quorum wizard or `Set-ClusterQuorum`. A real failure will follow, after which you must
+    return the failed node to the cluster.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet. Failover Cluster Manager on PC-ADMIN also shows the votes, under Nodes, and has a quorum

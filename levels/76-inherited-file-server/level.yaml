@@ -124,6 +124,7 @@ causes:
     for: array-feed
     role: root
     kind: singlePowerFeed
+    otherKinds: [cableUnplugged]
     components: [ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
     required: true
@@ -165,7 +166,8 @@ causes:
   - id: witness-offline
     for: witness-offline
     role: root
-    kind: nodeVotes
+    kind: takenOffline
+    otherKinds: [nodeVotes]
     components: [Cluster Disk 1, Cluster Group]
     fixed: [{ kind: witnessOnline }]
     required: true

@@ -79,7 +79,9 @@ export function findLatestRecovery(world: World): Recovery | null {
   // A finished recovery would be mistaken for that of a later outage.
   const isOutdated =
     endedAt !== null && Object.values(world.ledger.open).some(({ began }) => began > endedAt);
-  return isOutdated ? null : recovery;
+  const followsGroup = recovery?.kind === 'resourceFailure' || recovery?.kind === 'move';
+  const isDeleted = followsGroup && !((recovery.group ?? '') in world.entities.group);
+  return isOutdated || isDeleted ? null : recovery;
 }
 
 function traceLatest(world: World): Recovery | null {

@@ -18,6 +18,7 @@ export {
 } from './network/mailboxes.ts';
 export { listZoneRecords } from './network/names.ts';
 export { workstationName } from './network/reachability.ts';
+export { getEventMessage } from './powershell/cmdlets/log-cmdlets.ts';
 export { listAvailableDisks } from './powershell/cmdlets/storage-cmdlets.ts';
 export { powerShell } from './powershell/powershell.ts';
 export { deserializeSession, serializeSession } from './powershell/stored-session.ts';

@@ -10,6 +10,7 @@ import {
   listClusterNodes,
   listDomainControllers,
   listParts,
+  listServices,
   nodeState,
   portLinkState,
   type RiskReportingMode,
@@ -92,6 +93,10 @@ const listFillingVolumes = (world: World): readonly string[] =>
     .filter(({ number }) => rows(world, 'evs').some(({ lowSpaceDisks }) => lowSpaceDisks.includes(number)))
     .map((disk) => volumeAccessPath(world, disk));
 
+/** No node can take over a service whose group has been deleted, but a standby node is not what it lacks. */
+const hasDeletedService = (world: World): boolean =>
+  listServices(world).some(({ group, users }) => users > 0 && !(group in world.entities.group));
+
 /**
  * Lists the open risks, as far as the level's monitoring can know them. A limit that the design or the level's
  * hardware imposes is not among them. `trials` are the results of a current failure test, if there is one.
@@ -104,7 +109,9 @@ export function listOpenRisks(
   const { monitoring = 'full' } = level;
   if (monitoring === 'none') return [];
   const isYear = world.year !== undefined;
-  const areas = readRiskIndicator(world, monitoring, isYear ? null : trials).fixable;
+  const areas = readRiskIndicator(world, monitoring, isYear ? null : trials).fixable.filter(
+    (area) => area !== 'node' || !hasDeletedService(world),
+  );
   const controllers = listDomainControllers(world).filter(
     ({ device }) => device in world.entities.device && !isDeviceOn(world, device),
   );

@@ -1,9 +1,11 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import type { Command } from '#domain';
+import { minutes, ms } from '#kernel';
 import { createSession, getUsualPlace, instantiateLevel } from '#session';
 import type { ConsolePath, GuidedField } from '../../src/app/play/coach/console-path-model.ts';
 import { WORKSTATION_SCREEN } from '../../src/app/play/room/screens.ts';
+import { createTemplateSession } from '../../src/app/sandbox/templates/template-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, SMALL_LAPTOP } from '../support/browser.ts';
 import { diagnosedSolutionOf } from '../support/cases.ts';
@@ -179,6 +181,38 @@ it.each(['68-validate-and-create', '69-two-nodes-and-a-witness'])(
     expect(problems).toEqual([]);
   },
 );
+
+it('adds a node after the validation that the wizard offers, and shows the message of a cluster event', async () => {
+  const session = createTemplateSession('file-server');
+  for (const type of ['stopClusterNode', 'evictNode'] as const) {
+    session.submit({ type, node: 'NODE2' });
+    session.advanceTo(ms(session.frame().world.now + minutes(2)));
+  }
+  const page = await mountServerScreen(session, WORKSTATION_SCREEN);
+  const next = () => defaultButton(page).click();
+  await button(page, 'Add Node...').click();
+  await next();
+  await page.getByLabel('Enter name').fill('node2.corp.example');
+  // These add the name, and lead through the warning and the first three pages of the validation.
+  for (let count = 0; count < 6; count += 1) await next();
+  await advanceTo(page, minutes(10));
+  await button(page, 'Finish').click();
+  await page.getByRole('dialog', { name: 'Add Node Wizard' }).waitFor();
+  for (let count = 0; count < 3; count += 1) await next();
+  await advanceTo(page, minutes(30));
+  await page.getByText('The servers have joined the cluster.').waitFor();
+  await button(page, 'Finish').click();
+  await submitCommand(page, {
+    type: 'setWitness',
+    witness: { kind: 'cloud', account: 'corpwitness', accessKey: 'Key-One' },
+  });
+  await submitCommand(page, { type: 'holdPowerButton', device: 'NODE2' });
+  await advanceTo(page, minutes(35));
+  await page.getByText('Cluster Events', { exact: true }).click();
+  await page.getByRole('gridcell', { name: '1135' }).first().click();
+  expect(await page.getByRole('region', { name: 'Event Details' }).innerText()).toMatch(/NODE2.*removed/s);
+  expect(await findScreenProblems(page, 'Failover Cluster Manager, events', SERVER_SCREEN)).toEqual([]);
+});
 
 it('loads only when it is opened, and the coach follows the tool that is open', async () => {
   const page = await openLearnerPage(

@@ -1,4 +1,4 @@
-import { describeWindowsEvent } from '#content';
+import { formatWindowsEventMessage } from '#content';
 import type { Evidence } from '#domain';
 import { findPinnedEvent, findPinnedLogLine } from '#domain/selectors';
 import { t, translate } from '#i18n';
@@ -40,6 +40,6 @@ export function describeEvidence(
   if (event === undefined) return { title: t('incident:evidence.unknownEvent'), text: undefined };
   return {
     title: t('incident:evidence.event', { id: event.eventId, source: event.source }),
-    text: describeWindowsEvent(event, translate)?.description,
+    text: formatWindowsEventMessage(event, translate),
   };
 }

@@ -27,9 +27,13 @@ export function toStartCommand(world: World, node: string): Command {
   return { type: 'startClusterNode', node, ...(isHeld && { clearQuarantine: true }) };
 }
 
+/** Available Storage serves nobody, so it may stay offline. */
 export const listStoppedGroups = (world: World): readonly Group[] =>
   rows(world, 'group').filter(
-    (group) => listGroupResources(world, group).length > 0 && groupState(world, group) !== 'Online',
+    (group) =>
+      group.id !== world.cluster?.dynamicQuorum?.storageGroup &&
+      listGroupResources(world, group).length > 0 &&
+      groupState(world, group) !== 'Online',
   );
 
 export function* startGroups(world: World, groups: readonly Group[]): Procedure {

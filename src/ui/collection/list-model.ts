@@ -8,7 +8,7 @@ export interface ColumnLayout {
   readonly width?: number;
   readonly align?: 'start' | 'end';
   readonly isSortable?: boolean;
-  /** Whether long text wraps instead of being truncated. */
+  /** Whether a long text or header wraps instead of being truncated. */
   readonly wraps?: boolean;
 }
 

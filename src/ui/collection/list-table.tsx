@@ -135,6 +135,7 @@ function HeaderCell({
           <span
             className="c-list-column-label"
             data-align={column.align}
+            data-wraps={column.wraps || undefined}
             onPointerEnter={showTitleIfTruncated}
           >
             {column.label}

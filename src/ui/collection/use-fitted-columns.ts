@@ -31,8 +31,9 @@ export function useFittedColumns(
     const widths: Record<string, number> = { ...before };
     columns.forEach((column, index) => {
       const texts = rows.slice(0, MAX_MEASURED_ROWS).map((row) => widthOf(row.texts[index] ?? ''));
+      const label = Math.max(...(column.wraps ? column.label.split(' ') : [column.label]).map(widthOf));
       const extra = CELL_PADDING + (index === 0 ? ICON_WIDTH : 0);
-      const needed = Math.ceil(Math.max(widthOf(column.label) + SORT_INDICATOR_WIDTH, ...texts)) + extra;
+      const needed = Math.ceil(Math.max(label + SORT_INDICATOR_WIDTH, ...texts)) + extra;
       widths[column.id] = Math.max(before[column.id] ?? 0, Math.min(MAX_WIDTH, needed));
     });
     const hasGrown = columns.some(({ id }) => widths[id] !== before[id]);

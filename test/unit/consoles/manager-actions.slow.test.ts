@@ -3,8 +3,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { listClusterNodes } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
-import { findCommandLines, findManagedNode, type Session } from '#session';
+import { findCommandLines, findManagedNode, listDamage, listOpenRisks, type Session } from '#session';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
+import { findLatestRecovery } from '../../../src/cluster-view/phases.ts';
 import {
   type Action,
   listObjectActions,
@@ -138,15 +139,15 @@ function listTasks(world: World): readonly NamedTask[] {
   ].filter(([, task]) => task.commands.length > 0 || task.script !== undefined);
 }
 
+function toRunner(session: Session) {
+  const submit = (command: Command) => session.submit(command);
+  return { query: (command: Command) => session.query(command), submit, submitAndWarn: submit };
+}
+
 function runInConsole(start: Session, task: Task) {
   const session = start.fork(worldOf(start).now);
-  const submit = (command: Command) => session.submit(command);
   const reports: Activity[] = [];
-  const runner = createTaskRunner(
-    session,
-    { query: (one) => session.query(one), submit, submitAndWarn: submit },
-    (one) => reports.push(one),
-  );
+  const runner = createTaskRunner(session, toRunner(session), (one) => reports.push(one));
   const obstacle = findObstacle(worldOf(session), task, runner);
   if (obstacle === '') runner.run(task);
   for (let waits = 0; reports.at(-1)?.isRunning && waits < 1800; waits += 1) wait(session, 1 / 60);
@@ -180,6 +181,18 @@ describe.each(Object.entries(situations))('with %s', (_, create) => {
 
 it('has compared every action of the console', () => {
   expect(Object.keys(english.action).filter((id) => !seenActions.has(id))).toEqual([]);
+});
+
+it('after a role is removed, nothing claims a missing standby node or a recovery, or advises starting its disks', () => {
+  const session = after({ type: 'failResource', resource: 'FS1' });
+  const runner = createTaskRunner(session, toRunner(session), () => {});
+  runner.run({ commands: [], script: 'Remove-ClusterGroup FS1 -RemoveResources -Force' });
+  for (let count = 0; count < 5; count += 1) wait(session, 1);
+  const world = worldOf(session);
+  expect(findPageList(world, 'roles')?.rows).toEqual([]);
+  expect(listOpenRisks(session, world)).toEqual([]);
+  expect(listDamage(world, ['groupStopped'])).toEqual([]);
+  expect(findLatestRecovery(world)).toBeNull();
 });
 
 it('reads server names with a domain, in any case, and the cluster as its nodes', () => {

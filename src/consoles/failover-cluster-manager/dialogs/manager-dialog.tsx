@@ -35,13 +35,11 @@ export function ManagerDialog({
     );
   switch (request.kind) {
     case 'validate':
-      return (
-        <ValidateWizard {...props} nodes={request.nodes} createsCluster={request.createsCluster === true} />
-      );
+      return <ValidateWizard {...props} nodes={request.nodes} next={request.next} />;
     case 'create':
       return <CreateClusterWizard {...props} nodes={request.nodes} />;
     case 'addNode':
-      return <AddNodeWizard {...props} />;
+      return <AddNodeWizard {...props} nodes={request.nodes} />;
     case 'quorum':
       return <QuorumWizard {...props} />;
     case 'role':

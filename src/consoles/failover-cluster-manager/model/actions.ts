@@ -25,7 +25,7 @@ const missing = (feature: MissingFeature) => open(feature, { kind: 'notSimulated
 const properties = (object: ClusterObject) => open('properties', { kind: 'properties', object });
 
 const configureRole = open('configureRole', { kind: 'role' });
-const addNode = open('addNode', { kind: 'addNode' });
+const addNode = open('addNode', { kind: 'addNode', nodes: [] });
 const configureQuorum = open('configureQuorum', { kind: 'quorum' });
 const viewReport = open('viewReport', { kind: 'report' });
 

@@ -13,9 +13,9 @@ export type Choice =
   | { readonly kind: 'forceStart' | 'addDisk' };
 
 export type DialogRequest =
-  | { readonly kind: 'validate'; readonly nodes: readonly string[]; readonly createsCluster?: boolean }
-  | { readonly kind: 'create'; readonly nodes: readonly string[] }
-  | { readonly kind: 'connect' | 'addNode' | 'quorum' | 'role' | 'report' }
+  | { readonly kind: 'validate'; readonly nodes: readonly string[]; readonly next?: DialogRequest }
+  | { readonly kind: 'create' | 'addNode'; readonly nodes: readonly string[] }
+  | { readonly kind: 'connect' | 'quorum' | 'role' | 'report' }
   | { readonly kind: 'choose'; readonly choice: Choice }
   | { readonly kind: 'remoteDesktop'; readonly node: string }
   | { readonly kind: 'dependencies'; readonly group: string }

@@ -135,7 +135,7 @@ function toNodeRow(world: World, node: ComputerNode): Row {
     name,
     assignedVote: zeroWeightNodes.includes(id) ? '0' : '1',
     currentVote: votes.nodes.includes(id) ? '1' : '0',
-    information: describeNode(world, node),
+    status: describeNode(world, node) || formatState(state),
   });
 }
 
@@ -182,7 +182,7 @@ const pageLists: Readonly<Partial<Record<PageId, (world: World) => List | undefi
   roles: (world) => listRoles(world, rows(world, 'group')),
   nodes: (world) => ({
     id: 'nodes',
-    columns: ['name', 'status', 'assignedVote', 'currentVote', 'information'],
+    columns: ['name', 'status', 'assignedVote', 'currentVote'],
     rows: listClusterNodes(world).map((node) => toNodeRow(world, node)),
   }),
   disks: (world) => ({

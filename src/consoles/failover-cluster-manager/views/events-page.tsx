@@ -3,10 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { getEventProviderName, listClusterNodes, type WindowsEvent } from '#domain/selectors';
 import { formatClock } from '#i18n';
+import { getEventMessage } from '#prompt';
 import { canManageNode, type Session } from '#session';
 import { CheckBox, type IconName, ListView } from '#ui';
+import { createPipedTextFormatter } from '../../command-prompt/prompt-reader.ts';
 import { EVENTS_PER_PAGE, readEventLog } from '../../event-viewer/event-rows.ts';
-import { getEventDescription } from '../../event-viewer/event-text.ts';
 import { PinButton } from '../../shared/pin-button.tsx';
 
 interface EventRow {
@@ -53,6 +54,7 @@ export function EventsPage({
   const column = (id: 'level' | 'time' | 'node' | 'eventId' | 'source', text: (row: EventRow) => string) => ({
     id,
     label: t(`column.${id}`),
+    wraps: true,
     text,
   });
   return (
@@ -87,7 +89,9 @@ export function EventsPage({
       {selected && (
         <section className="fcm-event" aria-label={t('events.details')}>
           <h3 className="fcm-heading">{t('events.details')}</h3>
-          <p className="fcm-text">{getEventDescription(selected.event)}</p>
+          <p className="fcm-text">
+            {getEventMessage(selected.event, createPipedTextFormatter(world.startsAtMs))}
+          </p>
           <PinButton
             session={session}
             evidence={{ source: 'event', node: selected.node, at: selected.event.at, id: selected.event.id }}

@@ -29,6 +29,7 @@ export function ObjectList({ list, heading, selectedId, onSelect, getMenu }: Obj
         columns={list.columns.map((id) => ({
           id,
           label: t(`column.${id}`),
+          wraps: true,
           text: (row: Row) => row.cells[id] ?? '',
         }))}
         icon={({ icon, badge }) => ({ name: icon, state: badge ?? undefined })}

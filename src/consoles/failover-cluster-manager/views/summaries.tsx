@@ -30,7 +30,7 @@ export function ClusterSummary({ world }: { readonly world: World }): ReactNode 
   const { t } = useTranslation('consoles-failover');
   if (findManagedNode(world) === undefined)
     return <p className="fcm-text">{t('summary.down', { name: world.cluster?.name ?? '' })}</p>;
-  const { witness, coreGroup, votes, isForced } = getDynamicQuorum(world);
+  const { witness, coreGroup, isForced } = getDynamicQuorum(world);
   const resource = findWitnessResource(world)?.name;
   const location = witness?.kind === 'share' ? ` (${witness.path})` : '';
   const host = world.entities.node[world.entities.group[coreGroup]?.owner ?? 'node:'];
@@ -46,7 +46,6 @@ export function ClusterSummary({ world }: { readonly world: World }): ReactNode 
           [t('page.nodes'), String(listClusterNodes(world).length)],
           [t('page.networks'), networks.join(', ')],
           [t('summary.witness'), resource === undefined ? t('summary.none') : resource + location],
-          [t('summary.votes'), String(votes.nodes.length + Number(votes.hasWitness))],
         ]}
       />
       {isForced && <p className="fcm-text">{t('summary.forced')}</p>}

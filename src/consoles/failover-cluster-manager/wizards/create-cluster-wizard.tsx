@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { findLatestValidation, listClusterNodes } from '#domain/selectors';
 import { CheckBox, RadioGroup } from '#ui';
 import type { ManagerDialogProps } from '../dialog-props.ts';
+import type { DialogRequest } from '../model/dialog-request.ts';
 import type { Task } from '../model/task.ts';
 import { findObstacle } from '../model/task-runner.ts';
 import { toAddNodeTask } from '../model/wizard-tasks.ts';
@@ -11,9 +12,13 @@ import { useAccessPointPage, useServersPage } from './input-pages.tsx';
 import { type InputPage, TaskWizard } from './task-wizard.tsx';
 
 /** Returns the page that offers to validate servers, which is skipped if they have passed all tests (WS-57). */
-function useValidationWarning({ world, onOpen }: ManagerDialogProps, nodes: readonly string[]): InputPage {
+function useValidationWarning(
+  { world, onOpen }: ManagerDialogProps,
+  next: Extract<DialogRequest, { kind: 'create' | 'addNode' }>,
+): InputPage {
   const { t } = useTranslation('consoles-failover');
   const [answer, setAnswer] = useState<'yes' | 'no'>('yes');
+  const nodes = [...listClusterNodes(world).map(({ name }) => name), ...next.nodes];
   const report = findLatestValidation(world);
   const hasPassed = report?.isComplete && report.outcome !== 'failed';
   return {
@@ -28,7 +33,7 @@ function useValidationWarning({ world, onOpen }: ManagerDialogProps, nodes: read
       />
     ),
     onNext() {
-      if (answer === 'yes') onOpen({ kind: 'validate', nodes, createsCluster: true });
+      if (answer === 'yes') onOpen({ kind: 'validate', nodes, next });
       return answer === 'no';
     },
   };
@@ -69,7 +74,7 @@ export function CreateClusterWizard(
   const [fields, accessPoint] = useAccessPointPage('clusterAccessPoint', (typed) =>
     nodes.length === 0 ? '' : findObstacle(world, toCreation(typed), commands),
   );
-  const warning = useValidationWarning(props, nodes);
+  const warning = useValidationWarning(props, { kind: 'create', nodes });
   return (
     <TaskWizard
       {...props}
@@ -86,14 +91,14 @@ export function CreateClusterWizard(
   );
 }
 
-export function AddNodeWizard(props: ManagerDialogProps): ReactNode {
+export function AddNodeWizard(props: ManagerDialogProps & { readonly nodes: readonly string[] }): ReactNode {
   const { world, commands } = props;
   const { t } = useTranslation('consoles-failover');
   const [addsStorage, storageOption] = useStorageOption();
-  const [nodes, servers] = useServersPage(world, 'servers', [], (selected) =>
+  const [nodes, servers] = useServersPage(world, 'servers', props.nodes, (selected) =>
     findObstacle(world, toAddNodeTask(selected, addsStorage), commands),
   );
-  const warning = useValidationWarning(props, [...listClusterNodes(world).map(({ name }) => name), ...nodes]);
+  const warning = useValidationWarning(props, { kind: 'addNode', nodes });
   return (
     <TaskWizard
       {...props}

@@ -5,6 +5,7 @@ import { Button, CheckBox, RadioGroup } from '#ui';
 import { useDraft } from '../../shared/draft.ts';
 import type { ManagerDialogProps } from '../dialog-props.ts';
 import { ValidationReportDialog, ValidationResults } from '../dialogs/reports.tsx';
+import type { DialogRequest } from '../model/dialog-request.ts';
 import type { Task } from '../model/task.ts';
 import { findObstacle } from '../model/task-runner.ts';
 import { NameChecks, useServersPage } from './input-pages.tsx';
@@ -13,12 +14,12 @@ import { type InputPage, TaskWizard } from './task-wizard.tsx';
 interface ValidateWizardProps extends ManagerDialogProps {
   /** The servers to test. If there are none, the wizard asks for them. */
   readonly nodes: readonly string[];
-  /** Whether the Create Cluster Wizard follows by default. */
-  readonly createsCluster: boolean;
+  /** The wizard that asked for the validation, which continues if the servers pass. */
+  readonly next: DialogRequest | undefined;
 }
 
 export function ValidateWizard(props: ValidateWizardProps): ReactNode {
-  const { world, commands, createsCluster } = props;
+  const { world, commands, next } = props;
   const { t } = useTranslation('consoles-failover');
   const categories = validationCategories.filter(
     (one) => one !== 'Cluster Configuration' || world.cluster !== null,
@@ -26,7 +27,7 @@ export function ValidateWizard(props: ValidateWizardProps): ReactNode {
   const { fields, bind, bindCheckBox } = useDraft({
     scope: 'all' as 'all' | 'selected',
     include: categories as readonly (typeof categories)[number][],
-    createsCluster,
+    createsCluster: next !== undefined,
   });
   const [isReportOpen, setReportOpen] = useState(false);
   const toValidation = (nodes: readonly string[]): Task => ({
@@ -68,6 +69,9 @@ export function ValidateWizard(props: ValidateWizardProps): ReactNode {
   ];
   const report = findLatestValidation(world);
   const canCreate = world.cluster === null && report?.outcome !== 'failed';
+  const following =
+    report?.outcome !== 'failed' &&
+    (canCreate ? fields.createsCluster && ({ kind: 'create', nodes } as const) : next);
   const tests = (fields.scope === 'all' ? categories : fields.include).map((one) => t(`category.${one}`));
   const summary = report && (
     <>
@@ -90,9 +94,7 @@ export function ValidateWizard(props: ValidateWizardProps): ReactNode {
           [t('tests.label'), tests.join(', ')],
         ]}
         summary={summary}
-        onFinish={
-          canCreate && fields.createsCluster ? () => props.onOpen({ kind: 'create', nodes }) : undefined
-        }
+        onFinish={following ? () => props.onOpen(following) : undefined}
       />
       {isReportOpen && <ValidationReportDialog world={world} onClose={() => setReportOpen(false)} />}
     </>

@@ -48,17 +48,21 @@ const serviceStates: Partial<Record<WindowsEvent['type'], 'running' | 'stopped'>
   'service.stopped': 'stopped',
 };
 
-function toEventObject({ world, reader }: CmdletCall, node: ComputerNode, event: WindowsEvent): PsObject {
-  const { eventId, log, status } = event;
-  const [Level, LevelDisplayName] = levels[event.level];
+/** Returns an event's message as a current version of Windows words it. */
+export function getEventMessage(event: WindowsEvent, reader: CmdletCall['reader']): string {
+  const { eventId, status } = event;
   const textKey =
     eventId === 7036 ? serviceStates[event.type] : currentEventIds.find((id) => Number(id) === eventId);
   const params = Object.fromEntries(
     Object.entries({ ...event.params, status }).map(([key, value]) => [key, String(value)]),
   );
-  const Message = textKey
-    ? reader.text(`powershell:event.${textKey}`, params)
-    : (reader.eventMessage?.(event) ?? '');
+  return textKey ? reader.text(`powershell:event.${textKey}`, params) : (reader.eventMessage?.(event) ?? '');
+}
+
+function toEventObject({ world, reader }: CmdletCall, node: ComputerNode, event: WindowsEvent): PsObject {
+  const { eventId, log } = event;
+  const [Level, LevelDisplayName] = levels[event.level];
+  const Message = getEventMessage(event, reader);
   const ProviderName = getEventProviderName(event);
   const shown = { TimeCreated: toDate(world, event.at), Id: eventId, LevelDisplayName, Message };
   return createObject(
