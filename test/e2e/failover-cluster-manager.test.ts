@@ -113,9 +113,10 @@ async function followPath(driver: UiDriver, path: ConsolePath, onPage?: () => Pr
         );
         return false;
       },
-      { timeout: 120_000, interval: 10 },
+      { timeout: 60_000, interval: 10 },
     )
     .toBe(true);
+  expect(remaining).toEqual([]);
 }
 
 /** Plays the reference solution with the clock stopped. Only work at the rack and the diagnosis bypass the console. */

@@ -35,11 +35,8 @@ export function QuorumWizard(props: ManagerDialogProps): ReactNode {
       content: (
         <RadioGroup
           label={t('quorum.question')}
-          options={(['default', 'witness', 'advanced'] as const).map((id) => ({
-            id,
-            label: t(`quorum.option.${id}`),
-            description: t(`quorum.about.${id}`),
-          }))}
+          description={t(`quorum.about.${fields.option}`)}
+ options={radios(['default', 'witness', 'advanced'], (id) => t(`quorum.option.${id}`))}
           {...bind('option')}
         />
       ),
