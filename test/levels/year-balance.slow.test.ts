@@ -53,8 +53,11 @@ const textContext = {
   nameCause: String,
 };
 
+/** The law firm's years are compared by their share of gold medals, which one seed cannot measure. */
+const LAW_FIRM_SEEDS = seeds.length > 1 ? seeds : [1, 2, 3];
+
 function playYears(level: CompiledLevel, operator: Operator | null) {
-  const years = seeds.map((seed) => {
+  const years = (level.id.startsWith(LAW_FIRM) ? LAW_FIRM_SEEDS : seeds).map((seed) => {
     const session = playYear(createSession({ level, seed }), operator);
     const { world } = session.frame();
     const storyMinutes = listYearStory(world).reduce((sum, { minutes }) => sum + minutes, 0);
@@ -158,7 +161,7 @@ describe.each(challenges)('the year of $id', (challenge) => {
     }
   });
 
-  // A share needs many seeds, so a single seed checks only the law firm, whose margins are the widest.
+  // A share needs many seeds, so by default only the law firm is checked, whose margins are the widest.
   if (seeds.length > 1 || challenge.id === LAW_FIRM) {
     it.each(Object.entries(carelessOperators))(
       'awards gold at most half as often for %s',

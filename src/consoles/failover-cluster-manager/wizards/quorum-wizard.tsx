@@ -36,7 +36,7 @@ export function QuorumWizard(props: ManagerDialogProps): ReactNode {
         <RadioGroup
           label={t('quorum.question')}
           description={t(`quorum.about.${fields.option}`)}
- options={radios(['default', 'witness', 'advanced'], (id) => t(`quorum.option.${id}`))}
+          options={radios(['default', 'witness', 'advanced'], (id) => t(`quorum.option.${id}`))}
           {...bind('option')}
         />
       ),
