@@ -55,8 +55,9 @@ async function setField(driver: UiDriver, field: GuidedField): Promise<boolean> 
         if ((await box.isChecked()) !== field.isOn) await driver.press(box);
       });
     case 'text':
-      return ifShown(dialog.getByLabel(new RegExp(`^${RegExp.escape(field.label)}:?$`)), (input) =>
-        driver.fill(input, field.value),
+      return ifShown(
+        dialog.getByRole('textbox', { name: new RegExp(`^${RegExp.escape(field.label)}:?$`) }),
+        (input) => driver.fill(input, field.value),
       );
     case 'address':
       return ifShown(dialog.locator('.c-ip input').first(), async (input) => {
