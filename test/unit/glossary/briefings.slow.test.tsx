@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { i18n, initI18n, loadTranslations, setLanguage } from '#i18n';
 import { contentLanguageIds } from '#i18n/languages';
 import type { CompiledLevel } from '#levels';
+import { MANAGEMENT_WORKSTATION } from '#session';
 import { challengeViews } from '../../../src/app/challenge/lazy-views.ts';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import {
@@ -65,14 +66,18 @@ describe.each(contentLanguageIds)('briefings in %s', (language) => {
       const data = JSON.stringify({ ...level, texts: undefined });
       const isObjectName = (word: string) => new RegExp(`"(?:name|cluster|group)":"${word}"`).test(data);
       return (
-        listTexts(level)
-          .join(' ')
-          .match(/\b[a-z]?[A-Z]{2,}\w*/g) ?? []
-      )
-        .filter(
-          (word) => !EVERYDAY.has(word) && !isObjectName(word) && listTermIds(word, language).length === 0,
+        (
+          listTexts(level)
+            .join(' ')
+            // This computer is on screen like the level's own, but is not among its data.
+            .replaceAll(MANAGEMENT_WORKSTATION, '')
+            .match(/\b[a-z]?[A-Z]{2,}\w*/g) ?? []
         )
-        .map((word) => `${level.id}: ${word}`);
+          .filter(
+            (word) => !EVERYDAY.has(word) && !isObjectName(word) && listTermIds(word, language).length === 0,
+          )
+          .map((word) => `${level.id}: ${word}`)
+      );
     });
     expect(unexplained).toEqual([]);
   });
