@@ -1,7 +1,7 @@
 import type { Command } from '#domain';
 import { isIncidentCommand } from '#domain/selectors';
 import type { CommandLogEntry } from '#kernel';
-import { allowsUndo, isPermanentCommand, type Session } from '#session';
+import { allowsUndo, getScriptWaits, isPermanentCommand, type Session } from '#session';
 
 /** The trainee's undoable actions. Commands that come from one button press count as one action. */
 export interface UndoHistory {
@@ -66,6 +66,9 @@ export function createUndoHistory(
     if (seq < last) for (const grouped of groupedSeqs) if (grouped > seq) groupedSeqs.delete(grouped);
     last = seq;
   });
+  getScriptWaits(session).onContinued = (seqs) => {
+    for (const seq of seqs) groupedSeqs.add(seq);
+  };
   const lastAction = () => {
     const { world } = session.frame();
     if (session.level.isTest === true || !allowsUndo(world)) return null;

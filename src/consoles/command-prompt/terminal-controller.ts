@@ -30,6 +30,8 @@ export class TerminalController {
   private turn: TerminalResult;
   /** A command notifies the session's subscribers, which must not complete the same wait again. */
   private isUpdating = false;
+  /** Whether the running line has submitted a command yet. Its later ones are undone together with that. */
+  private hasSubmitted = false;
 
   constructor(session: Session, terminal: TerminalState) {
     this.session = session;
@@ -104,9 +106,17 @@ export class TerminalController {
     const { session, turn: before } = this;
     this.isUpdating = true;
     try {
+      const { length } = session.deeds();
+      if (before.waiting === null) this.hasSubmitted = false;
       this.turn = change(before);
       while (this.turn.waiting !== null && isWaitOver(this.turn.waiting, session.frame().world))
         this.turn = completePendingCommand(session, this.turn.terminal, this.turn.waiting);
+      const submitted = session
+        .deeds()
+        .slice(length)
+        .map(({ seq }) => seq);
+      getScriptWaits(session).onContinued(submitted.slice(this.hasSubmitted ? 0 : 1));
+      this.hasSubmitted ||= submitted.length > 0;
     } finally {
       this.isUpdating = false;
     }

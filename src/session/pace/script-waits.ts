@@ -5,6 +5,9 @@ export class ScriptWaits {
   private readonly scripts = new Set<object>();
   private readonly listeners = new Set<() => void>();
 
+  /** Receives the log entries that a script has submitted after a wait. They belong to the action that started it. */
+  onContinued: (seqs: readonly number[]) => void = () => {};
+
   get isWaiting(): boolean {
     return this.scripts.size > 0;
   }

@@ -4,6 +4,7 @@ import type { Command, World } from '#domain';
 import { listClusterNodes } from '#domain/selectors';
 import { minutes, ms } from '#kernel';
 import { findCommandLines, findManagedNode, listDamage, listOpenRisks, type Session } from '#session';
+import { createUndoHistory } from '../../../src/app/game/undo-history.ts';
 import { createTemplateSession } from '../../../src/app/sandbox/templates/template-level.ts';
 import { findLatestRecovery } from '../../../src/cluster-view/phases.ts';
 import {
@@ -193,6 +194,21 @@ it('after a role is removed, nothing claims a missing standby node or a recovery
   expect(listOpenRisks(session, world)).toEqual([]);
   expect(listDamage(world, ['groupStopped'])).toEqual([]);
   expect(findLatestRecovery(world)).toBeNull();
+});
+
+it('one undo takes back all the steps of a removal', async () => {
+  const session = after();
+  const history = createUndoHistory(session, []);
+  const roles = findPageList(worldOf(session), 'roles');
+  createTaskRunner(session, toRunner(session), () => {}).run({
+    commands: [],
+    script: 'Remove-ClusterGroup FS1 -RemoveResources -Force',
+  });
+  await Promise.resolve();
+  wait(session, 1);
+  expect(findPageList(worldOf(session), 'roles')?.rows).toEqual([]);
+  history.undo();
+  expect(findPageList(worldOf(session), 'roles')).toEqual(roles);
 });
 
 it('reads server names with a domain, in any case, and the cluster as its nodes', () => {
