@@ -200,7 +200,7 @@ it('adds a node after the validation that the wizard offers, and shows the messa
   await advanceTo(page, minutes(10));
   await button(page, 'Finish').click();
   await page.getByRole('dialog', { name: 'Add Node Wizard' }).waitFor();
-  for (let count = 0; count < 3; count += 1) await next();
+  await next();
   await advanceTo(page, minutes(30));
   await page.getByText('The servers have joined the cluster.').waitFor();
   await button(page, 'Finish').click();

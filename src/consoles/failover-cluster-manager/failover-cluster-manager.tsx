@@ -40,10 +40,20 @@ export function FailoverClusterManager({ session, node, world }: ConsoleProps): 
   const [chosen, select] = useState<Selection>({ page: 'cluster' });
   const [collapsed, setCollapsed] = useState<readonly string[]>([]);
   const [dialog, setDialog] = useState<DialogRequest | null>(null);
-  const [activity, setActivity] = useState<Activity | null>(null);
+  const [latest, setLatest] = useState<{ readonly activity: Activity; readonly takenBack: number } | null>(
+    null,
+  );
+  // An undo takes the action back, and its line with it.
+  const activity = latest?.takenBack === session.takenBack() ? latest.activity : null;
   const [dismissed, dismiss] = useState<Activity | null>(null);
   const engine = useCommands(session);
-  const commands = useMemo(() => createTaskRunner(session, engine, setActivity), [session, engine]);
+  const commands = useMemo(
+    () =>
+      createTaskRunner(session, engine, (activity) =>
+        setLatest({ activity, takenBack: session.takenBack() }),
+      ),
+    [session, engine],
+  );
 
   const pages = listPages(world);
   const page = [chosen.page, 'cluster' as const].find((one) => pages.includes(one)) ?? 'overview';

@@ -55,6 +55,7 @@ function toValue(field: GuidedField, fields: readonly GuidedField[]): Omit<Guide
   const isRepeated = fields.find((one) => 'label' in one && one.label === field.label) !== field;
   const page = isRepeated && field.kind === 'text' ? field.page : undefined;
   const label = withoutColon(field.label) + (page === undefined ? '' : ` (${page})`);
+  if (field.kind === 'take') return { label, value: t('coach:summary.added', { name: field.value }) };
   if (field.kind === 'radio') return { label, value: t('coach:summary.selected') };
   if (field.kind === 'box')
     return { label, value: t(field.isOn ? 'coach:summary.selected' : 'coach:summary.cleared') };

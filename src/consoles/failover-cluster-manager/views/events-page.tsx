@@ -2,12 +2,13 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { getEventProviderName, listClusterNodes, type WindowsEvent } from '#domain/selectors';
-import { formatClock } from '#i18n';
+import { currentLanguage, formatClock } from '#i18n';
 import { getEventMessage } from '#prompt';
 import { canManageNode, type Session } from '#session';
 import { CheckBox, type IconName, ListView } from '#ui';
 import { createPipedTextFormatter } from '../../command-prompt/prompt-reader.ts';
 import { EVENTS_PER_PAGE, readEventLog } from '../../event-viewer/event-rows.ts';
+import { formatDate } from '../../shared/calendar.ts';
 import { PinButton } from '../../shared/pin-button.tsx';
 
 interface EventRow {
@@ -72,7 +73,11 @@ export function EventsPage({
           columns={[
             column('level', ({ event }) => t(`events.level.${event.level}`)),
             {
-              ...column('time', ({ event }) => formatClock(world.startsAtMs + event.at)),
+              ...column(
+                'time',
+                ({ event }) =>
+                  `${formatDate(world.startsAtMs, event.at, currentLanguage().tag)} ${formatClock(world.startsAtMs + event.at)}`,
+              ),
               sortBy: ({ event }) => event.at,
             },
             column('node', ({ node }) => node),

@@ -103,6 +103,7 @@ export function AddNodeWizard(props: ManagerDialogProps & { readonly nodes: read
     <TaskWizard
       {...props}
       id="addNode"
+      firstPage={props.nodes.length > 0 ? 'confirmation' : undefined}
       pages={[servers, warning]}
       task={toAddNodeTask(nodes, addsStorage)}
       facts={[

@@ -76,7 +76,7 @@ export function QuorumWizard(props: ManagerDialogProps): ReactNode {
     ),
     witnessPage(
       'cloud',
-      account,
+      account.trim() && fields.accessKey,
       <>
         <TextField label={t('quorum.account')} {...bind('account')} />
         <TextField label={t('quorum.key')} {...bind('accessKey')} />

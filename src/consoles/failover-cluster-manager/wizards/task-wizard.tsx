@@ -20,6 +20,8 @@ export interface InputPage extends Pick<WizardPage, 'content' | 'isSkipped' | 'o
 interface TaskWizardProps extends ManagerDialogProps {
   readonly id: keyof Texts['wizard'];
   readonly pages: readonly InputPage[];
+  /** The page at which the wizard continues after another one. */
+  readonly firstPage?: string | undefined;
   readonly task: Task;
   /** The settings that the Confirmation and Summary pages list. */
   readonly facts: LabelValuePairs;
@@ -34,7 +36,7 @@ interface TaskWizardProps extends ManagerDialogProps {
 export function TaskWizard(props: TaskWizardProps): ReactNode {
   const { id, world, commands, task, activity, onClose, onFinish = onClose } = props;
   const { t } = useTranslation(['consoles-failover', 'consoles-cluadmin']);
-  const [pageId, goTo] = useState('before');
+  const [pageId, goTo] = useState(props.firstPage ?? 'before');
   /** The settings when the task started, after which the world no longer yields them. */
   const [started, setStarted] = useState<{
     readonly facts: LabelValuePairs;
