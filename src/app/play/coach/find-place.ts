@@ -44,8 +44,9 @@ export function findPlace(world: World, command: Command, tools?: Tools): Comman
   if (usual === null || !isConsole(usual)) return usual;
   if (getGenerationRules(world).isServerCore) return usual === 'powershell' ? usual : null;
   const hasLines = isOffered(world, 'command-prompt', tools) && shell !== undefined;
-  // Cluster Administrator can connect only to a running cluster.
-  const cannotConnect = usual === 'cluster-administrator' && listActiveMembers(world).length === 0;
+  // Cluster Administrator can create a cluster, but can connect only to one that is running.
+  const cannotConnect =
+    usual === 'cluster-administrator' && world.cluster !== null && listActiveMembers(world).length === 0;
   if (isOffered(world, usual, tools) && !(cannotConnect && hasLines)) return usual;
   return hasLines ? 'command-prompt' : null;
 }
