@@ -1,7 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { listReferenceDesigns } from '#session';
-import app from '../../src/i18n/locales/en/app.json' with { type: 'json' };
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
@@ -22,6 +21,7 @@ import {
   SUBMIT_DESIGN,
   TEST_DESIGN,
 } from '../support/designs/challenge-runs.ts';
+import { openEditor } from '../support/screens/editor-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -121,8 +121,7 @@ it('a trainee who practices after a challenge has closed is not promised its poi
 
 it('the editor keeps a copy of a challenge valid, and offers no other condition', async () => {
   const page = await sharedGamePage('#/course');
-  await page.getByLabel(app.own.create.label).selectOption(SMALL_CHALLENGE);
-  await page.getByRole('button', { name: app.own.create.button, exact: true }).click();
+  await openEditor(page, SMALL_CHALLENGE);
   await page.getByText('This level is a design challenge.').waitFor();
   await page.getByRole('textbox', { name: 'Title (English)' }).first().fill('Design for a clinic');
   await page.getByRole('heading', { name: /Design for a clinic/ }).waitFor();

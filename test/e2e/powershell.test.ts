@@ -27,7 +27,7 @@ it('a Server Core node opens in PowerShell, which completes, waits for and pins 
     await input.press('Enter');
   };
   await enter('cluadmin');
-  await output.getByText('not available').waitFor();
+  await output.getByText('Server Core has no Failover Cluster Manager').waitFor();
   expect(await page.locator('.kvm').getByRole('button').allTextContents()).toEqual(['Help']);
 
   await input.fill('test-c');
@@ -132,6 +132,8 @@ it('selecting a node focuses its command line, and Shift+Tab returns to the scre
 it('the coach leads to the command line, and Undo releases a waiting cmdlet', async () => {
   const page = await sharedGamePage();
   await importRun(page, startVariant('70-patch-with-a-drain'));
+  // The coach follows the tool that was opened last.
+  await page.getByRole('button', { name: 'NODE1 screen' }).click();
   await chooseFrom(page, 'help', 'Guide me');
   await page.locator('.coach-bubble').getByRole('button', { name: 'Show me' }).click();
   const input = page.getByLabel('Command line on NODE2');

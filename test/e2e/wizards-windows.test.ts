@@ -331,10 +331,10 @@ async function checkClusterPrerequisites(driver: UiDriver): Promise<void> {
   const window = await openComponentSelection(driver, 'NODE2');
   await goToNextPage(driver, window, 'Prerequisites');
   await expectWizardBlocked(window, /the Cluster service is not running on this computer/);
-  await runAtPrompt(driver, 'NODE2', [['cluster node NODE2 /start', /NODE2/]]);
+  await runAtPrompt(driver, 'NODE2', [['cluster node NODE2 /start /wait:0', /NODE2/]]);
   await fastForwardUntil(driver, window.getByText(/requires an online Distributed Transaction Coordinator/));
   await expectWizardBlocked(window, /requires an online Distributed Transaction Coordinator/);
-  await runAtPrompt(driver, 'NODE2', [['cluster res MSDTC /online', /MSDTC/]]);
+  await runAtPrompt(driver, 'NODE2', [['cluster res MSDTC /online /wait:0', /MSDTC/]]);
   await fastForwardUntil(driver, window.getByText('All prerequisites are met.'));
   await cancelWizard(driver, window);
 }
