@@ -196,7 +196,7 @@ export function DebriefTimeline(props: {
           </>
         )}
       </p>
-      <ResolvedCauses world={world} notes={props.notes} />
+      {isReplayOpen && <ResolvedCauses world={world} notes={props.notes} />}
     </div>
   );
 }
