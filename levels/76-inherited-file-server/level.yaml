@@ -66,9 +66,7 @@ past:
 twists:
   - draw: 1
     from:
-      - id: array-feed # L-64
-        past: [{ wait: 2m, do: { type: disconnectCable, port: ARRAY1/psu2 } }]
-      - id: same-feed
+      - id: same-feed # L-64
         past:
           - { wait: 2m, do: { type: disconnectCable, port: NODE2/psu2 } }
           - { do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: PDU-A/out6 } }
@@ -120,15 +118,6 @@ objectives:
     after: [quorum, redundancy]
 
 causes:
-  - id: array-feed
-    for: array-feed
-    role: root
-    kind: singlePowerFeed
-    otherKinds: [cableUnplugged]
-    components: [ARRAY1]
-    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
-    required: true
-    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - id: same-feed
     for: same-feed
     role: root
@@ -136,7 +125,9 @@ causes:
     components: [NODE2]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE2 }]
     required: true
-    clues: [{ kind: sharedFeed, name: NODE2 }]
+    clues:
+      - { kind: sharedFeed, name: NODE2 }
+      - { kind: event, id: 3120, computer: NODE2 }
   - id: one-path
     for: one-path
     role: root
@@ -144,7 +135,9 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singlePath, subject: NODE2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
+    clues:
+      - { kind: emptyPort, name: NODE2/hba2 }
+      - { kind: event, id: 11, computer: NODE2 }
   - id: private-cable
     for: private-cable
     role: root
@@ -171,7 +164,9 @@ causes:
     components: [Cluster Disk 1, Cluster Group]
     fixed: [{ kind: witnessOnline }]
     required: true
-    clues: [{ kind: resource, name: Cluster Disk 1, state: Offline }]
+    clues:
+      - { kind: resource, name: Cluster Disk 1, state: Offline }
+      - { kind: command, computer: NODE1, line: Get-ClusterResource, shows: Offline }
   - id: no-vote
     for: no-vote
     role: root
@@ -187,7 +182,9 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
-    clues: [{ kind: node, name: NODE2, state: Paused }]
+    clues:
+      - { kind: node, name: NODE2, state: Paused }
+      - { kind: command, computer: NODE1, line: Get-ClusterNode, shows: Paused }
   - id: disk-owners
     for: disk-owners
     role: root

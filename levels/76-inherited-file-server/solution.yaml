@@ -1,6 +1,5 @@
 # Fixes the three weaknesses without an outage, and then tests a failover.
 steps:
-  - { for: array-feed, name: rack, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
   - { for: same-feed, name: rack, do: { type: disconnectCable, port: NODE2/psu2 } }
   - { for: same-feed, name: rack, do: { type: connectCable, cableKind: power, from: NODE2/psu2, to: UPS-A/out4 } }
   - { for: one-path, name: rack, do: { type: connectCable, cableKind: fc, from: NODE2/hba2, to: ARRAY1/b1 } }

@@ -52,7 +52,6 @@ objectives:
         Verschieben Sie FS1 im Failovercluster-Manager auf NODE2 oder führen Sie `Move-ClusterGroup FS1 -Node
         NODE2` aus.
 twists:
-  array-feed: ARRAY1 war nur an eine Stromzuführung angeschlossen.
   same-feed: Beide Stromkabel von NODE2 waren an PDU-A angeschlossen.
   one-path: NODE2 hatte nur einen Speicherpfad.
   private-cable: NODE2 war nicht mit dem Netzwerk Private verbunden.
@@ -63,10 +62,6 @@ twists:
   disk-owners: NODE1 war der einzige mögliche Besitzer von Cluster Disk 2.
   name-owners: NODE1 war der einzige mögliche Besitzer des Netzwerknamens FS1.
 causes:
-  array-feed:
-    fix: [Verbinden Sie PSU2 von ARRAY1 mit einer freien Steckdose an UPS-A.]
-    takeaway: Beide Knoten hängen vom Speichersystem ab. Es benötigt daher ebenfalls zwei Stromzuführungen.
-    question: Welche Geräte verlören den Strom, wenn eine der beiden Stromzuführungen ausfiele?
   same-feed:
     fix: [Stecken Sie ein Stromkabel von NODE2 von PDU-A auf eine freie Steckdose an UPS-A um.]
     takeaway: Ein zweites Netzteil schützt nur dann vor einem Stromausfall, wenn es getrennt versorgt wird.
@@ -123,10 +118,20 @@ causes:
     takeaway: Ein Knoten kann eine Rolle nur hosten, wenn er möglicher Besitzer aller ihrer Ressourcen ist.
     question: Dürfte NODE2 die Rolle FS1 übernehmen, wenn NODE1 jetzt ausfiele?
 tempting:
+  skips-the-rack: >-
+    Die Clustertools zeigen nur manche Verkabelungsfehler. Verfolgen Sie auch die Strom-, Speicher- und
+    Netzwerkkabel.
+  skips-the-quorum: Ohne seine dritte Stimme läuft ein Cluster normal weiter, bis ein Knoten ausfällt.
+  skips-the-standby-node: >-
+    Ein laufender Knoten kann nicht immer übernehmen. Er darf nicht angehalten sein und muss möglicher
+    Besitzer jeder Ressource sein.
   tests-before-looking: >-
     Wenn Sie den aktiven Knoten eines ungeprüften Clusters ausschalten, führen seine Schwachstellen zu einem
     Ausfall.
 mistakes:
+  skips-the-rack: Teilnehmende prüfen die Einstellungen des Clusters, aber nicht seine Kabel.
+  skips-the-quorum: Teilnehmende prüfen den Zeugen und die Stimmen nicht.
+  skips-the-standby-node: Teilnehmende nehmen an, dass NODE2 die Rolle FS1 übernehmen kann.
   tests-before-looking: Teilnehmende schalten NODE1 aus, um zu sehen, ob ein Failover gelingt.
 lessons:
   - >-

@@ -43,7 +43,6 @@ objectives:
       - Move the role in Failover Cluster Manager or with `Move-ClusterGroup`, and wait until it is online.
       - Move FS1 to NODE2 in Failover Cluster Manager, or run `Move-ClusterGroup FS1 -Node NODE2`.
 twists:
-  array-feed: ARRAY1 was connected to only one power feed.
   same-feed: Both power cords of NODE2 were connected to PDU-A.
   one-path: NODE2 had only one storage path.
   private-cable: NODE2 was not connected to the Private network.
@@ -54,10 +53,6 @@ twists:
   disk-owners: NODE1 was the only possible owner of Cluster Disk 2.
   name-owners: NODE1 was the only possible owner of the network name FS1.
 causes:
-  array-feed:
-    fix: [Connect PSU2 on ARRAY1 to a free outlet on UPS-A.]
-    takeaway: Both nodes depend on the storage array, so it needs two power feeds as much as they do.
-    question: Which devices would lose power if one of the two power feeds failed?
   same-feed:
     fix: [Move one power cord of NODE2 from PDU-A to a free outlet on UPS-A.]
     takeaway: A second power supply protects against a feed failure only if it uses a separate feed.
@@ -111,9 +106,18 @@ causes:
     takeaway: A node can host a role only if it is a possible owner of every resource in that role.
     question: If NODE1 failed now, would NODE2 be allowed to take over FS1?
 tempting:
+  skips-the-rack: >-
+    The cluster’s tools show only some wiring mistakes. Trace the power, storage and network cables too.
+  skips-the-quorum: A cluster runs normally without its third vote, until a node fails.
+  skips-the-standby-node: >-
+    A node that is running cannot always take over. It must be resumed, and a possible owner of every
+    resource.
   tests-before-looking: >-
     Turning off the active node of a cluster that you have not inspected turns its weaknesses into an outage.
 mistakes:
+  skips-the-rack: A trainee checks the cluster’s settings, but not its cables.
+  skips-the-quorum: A trainee does not check the witness and the votes.
+  skips-the-standby-node: A trainee assumes that NODE2 can take over FS1.
   tests-before-looking: A trainee turns off NODE1 to see whether the cluster fails over.
 lessons:
   - >-
