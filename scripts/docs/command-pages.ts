@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { translateEnglish } from '#courseware/translate';
-import { listProgramDescriptions } from '#prompt';
+import { listProgramDescriptions, sampleNames } from '#prompt';
 import { listCommandDescriptions } from '../../src/cli/list-commands.ts';
 import { createRootCliCommand } from '../../src/cli/run.ts';
 import { clusterPropertiesPage } from './cluster-properties-page.ts';
@@ -45,13 +45,6 @@ function renderCommandLine(): string {
   const output = { line: console.log, error: console.error };
   return renderHelp(createRootCliCommand({ output, exitCode: 0 }), []);
 }
-
-/** In the game, the examples have the names of the cluster at hand. */
-const sampleNames = {
-  cluster: 'CLUSTER1',
-  clusterDn: 'CN=CLUSTER1,CN=Computers,DC=corp,DC=example',
-  service: 'EVS1',
-};
 
 function renderPrograms(): string {
   const translate = (key: string) => translateEnglish(key, sampleNames);

@@ -1,4 +1,4 @@
-export { jetErrors, listProgramDescriptions, windowsErrorCodes } from '#prompt';
+export { jetErrors, listProgramDescriptions, sampleNames, windowsErrorCodes } from '#prompt';
 export { ClusterObjectCloseUp } from './cluster-administrator/cluster-object-close-up.tsx';
 export { ReadOnlyClusterAdministrator } from './cluster-administrator/read-only-cluster-administrator.tsx';
 export { preloadConsoles } from './consoles.ts';

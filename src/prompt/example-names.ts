@@ -3,13 +3,20 @@ import type { World } from '#domain';
 import { activeClusterName, getControllerName, listServices, rows } from '#domain/selectors';
 import { toDistinguishedName } from './directory/distinguished-names.ts';
 
+/** The parameters of a help message that is read without a cluster, as in the handbook. */
+export const sampleNames = {
+  cluster: 'CLUSTER1',
+  clusterDn: 'CN=CLUSTER1,CN=Computers,DC=corp,DC=example',
+  service: 'EVS1',
+};
+
 /** Returns the parameters of a help message. An object that does not exist yet has a sample name. */
 export function getExampleNames(world: World) {
-  const cluster = activeClusterName(world) ?? 'CLUSTER1';
+  const cluster = activeClusterName(world) ?? sampleNames.cluster;
   return {
     cluster,
     clusterDn: toDistinguishedName(world, 'computer', cluster),
-    service: listServices(world)[0]?.name ?? (world.generation === 'current' ? 'FS1' : 'EVS1'),
+    service: listServices(world)[0]?.name ?? (world.generation === 'current' ? 'FS1' : sampleNames.service),
   };
 }
 

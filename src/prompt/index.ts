@@ -2,6 +2,7 @@ export { listProgramCalls } from './command-line.ts';
 export { commandShell } from './command-shell.ts';
 export { jetErrors } from './databases/jet-errors.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
+export { sampleNames } from './example-names.ts';
 export { checkWritable, writeUserFile } from './files/file-access.ts';
 export { toScriptFiles } from './files/level-scripts.ts';
 export { describeValidationFinding } from './files/validation-reports.ts';

@@ -1,4 +1,4 @@
-import { jetErrors, listProgramDescriptions, windowsErrorCodes } from '#consoles';
+import { jetErrors, listProgramDescriptions, sampleNames, windowsErrorCodes } from '#consoles';
 import {
   describeWindowsEvent,
   explainCurrentEvent,
@@ -74,7 +74,9 @@ export function listReferenceEntries(page: PageId, translate: Translate): readon
       names: names.flatMap((name) => [name, `${name}.exe`]),
       heading: names.join(', '),
       text: translate(summary, {}),
-      ...(syntax.length === 0 ? {} : { syntax: syntax.map((key) => translate(key, {})).join('\n\n') }),
+      ...(syntax.length === 0
+        ? {}
+        : { syntax: syntax.map((key) => translate(key, sampleNames)).join('\n\n') }),
     }));
   if (page !== 'error-codes') return listDatabaseErrors(page, translate);
   const windowsErrors = windowsErrorCodes.map((code) => {

@@ -14,11 +14,11 @@ import { englishSearchTerms, englishSymptoms, germanSearchTerms, germanSymptoms 
 function createTranslator(language: string): Translate {
   const names = listLocaleFiles(language).map((file) => file.replace('.json', '') as Namespace);
   const bundle = Object.fromEntries(names.map((name) => [name, readLocaleFile(language, name)]));
-  return (key, { defaultValue }) => {
+  return (key, { defaultValue, ...params }) => {
     const text =
       key.split(/[:.]/).reduce<unknown>((tree, step) => Object(tree)[step], bundle) ?? defaultValue;
     if (typeof text !== 'string') throw new Error(`${key} is missing`);
-    return text;
+    return text.replaceAll(/\{\{(\w+)\}\}/g, (placeholder, name) => String(params[name] ?? placeholder));
   };
 }
 
