@@ -21,6 +21,7 @@ export function QuorumWizard(props: ManagerDialogProps): ReactNode {
   const settings = resolveQuorum(world, fields, freeDisks);
   const task = toQuorumTask(world, settings);
   const { option, kind, resource, path, account, voters } = settings;
+  const setsWitness = task.commands.some(({ type }) => type === 'setWitness');
   const witnessPage = (id: 'disk' | 'share' | 'cloud', value: string, content: ReactNode): InputPage => ({
     id: `${id}Witness`,
     isSkipped: fields.option === 'default' || kind !== id,
@@ -76,7 +77,8 @@ export function QuorumWizard(props: ManagerDialogProps): ReactNode {
     ),
     witnessPage(
       'cloud',
-      account.trim() && fields.accessKey,
+      // A change of votes keeps the witness, and with it the stored key.
+      setsWitness ? account.trim() && fields.accessKey : account,
       <>
         <TextField label={t('quorum.account')} {...bind('account')} />
         <TextField label={t('quorum.key')} {...bind('accessKey')} />
