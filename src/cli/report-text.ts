@@ -34,6 +34,7 @@ import {
   type CounterfactualList,
   fillRunPlaceholders,
   findLogEntry,
+  findManualRecoveries,
   getChallengeRules,
   getLevelActivity,
   type LevelActivity,
@@ -240,7 +241,13 @@ export function formatReportLines(report: ScoreReport, session?: Session): reado
     lines.push(`  ${metAtMs === null ? 'not met' : formatElapsedTime(metAtMs)}  ${id}${note}`);
   }
   if (report.causes.length > 0) lines.push('Downtime by cause (user-minutes)');
-  for (const { kind, cause, userMs, incidentUserMs, fromMs, toMs } of report.causes) {
+  const manual = session && findManualRecoveries(session, report.causes);
+  for (const row of report.causes) {
+    const { kind, cause, userMs, incidentUserMs, fromMs, toMs } = row;
+    const name = translateEnglish(
+      manual?.has(row) ? 'debrief:ledger.manual' : downtimeKindMessageKey(kind),
+      {},
+    );
     const from =
       cause.kind === 'fault' ? cause.fault : cause.kind === 'command' ? `command ${cause.seq}` : cause.kind;
     const shared =
@@ -248,9 +255,7 @@ export function formatReportLines(report: ScoreReport, session?: Session): reado
         ? ''
         : `, of which ${formatUserMinutes(incidentUserMs)} belong to the incident`;
     const span = `${formatElapsedTime(fromMs)}–${formatElapsedTime(toMs)}`;
-    lines.push(
-      `  ${span}  ${formatUserMinutes(userMs).padStart(6)}  ${translateEnglish(downtimeKindMessageKey(kind), {})} (${from})${shared}`,
-    );
+    lines.push(`  ${span}  ${formatUserMinutes(userMs).padStart(6)}  ${name} (${from})${shared}`);
   }
   return lines;
 }

@@ -13,6 +13,7 @@ import {
   type Session,
 } from '#session';
 import { listPagerMessages } from '../../src/app/game/pager/pager-messages.ts';
+import { formatReportLines } from '../../src/cli/report-text.ts';
 import { startVariant } from '../support/level-variants.ts';
 
 const ROLLOUT = '46-roll-out-service-pack';
@@ -76,6 +77,7 @@ describe.each(['deleted', 'disabled', 'audit-right'])('the %s variant of level 4
     expect(findFutileMove(session.frame().world)).toMatchObject({ at: minutes(5), group: 'EVS1', node: to });
     const manual = [...findManualRecoveries(session, session.report().causes).values()];
     expect(manual.map(({ command }) => command.type)).toEqual(['moveGroup']);
+    expect(formatReportLines(session.report(), session).join()).toContain('Manual recovery attempt');
   });
 
   it('does not report the moves of a node restart as moves by the trainee', () => {
