@@ -35,7 +35,7 @@ import { hidesCauses } from './availability.ts';
 import { findEarlyTest } from './early-test.ts';
 import { type NextStep, serves } from './follow-plan.ts';
 import { isStepDone, matchSteps, type RunStep } from './open-steps.ts';
-import { canBlockObjective } from './own-problems.ts';
+import { canBlockObjective, isOneOfSeveralRepairs } from './own-problems.ts';
 import { traceSolution } from './solution-trace.ts';
 
 /** Something that is still open, as the trainee can see it. */
@@ -190,8 +190,9 @@ function getVisibleClues(session: Session, view: ObjectiveView | null): Clues {
       symptoms: [...outage, toSymptom(own)],
       command: findFirstCommand(session, own),
     };
-  // A risk could come from a change of the trainee that does not concern this objective.
-  const risks = problems.length > 0 ? [] : listRiskSymptoms(session, world);
+  // A risk could come from a change of the trainee, or from a fault, that does not concern this objective.
+  const isAmbiguous = problems.length > 0 || (view !== null && isOneOfSeveralRepairs(world, view));
+  const risks = isAmbiguous ? [] : listRiskSymptoms(session, world);
   const open = [...(view === null ? [] : listOpenSymptoms(world, view)), ...risks];
   const isPartlyDone = view?.need.kind === 'redundancyRestored' && view.progress.done > 0 && open.length > 0;
   const isOverdue = view?.progress.isAwaited === true && listNeglectedServices(world).length > 0;

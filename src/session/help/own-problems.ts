@@ -43,3 +43,8 @@ export function canBlockObjective(world: World, problem: Problem, view: Objectiv
   if (LOST_PATHS.includes(problem.weakness)) return REDUNDANCY_NEEDS.includes(need.kind);
   return !DORMANT_SETTINGS.includes(problem.weakness);
 }
+
+/** Whether an objective is one of several repairs. The screen does not show which of them a risk belongs to. */
+export const isOneOfSeveralRepairs = ({ goal }: World, { need }: ObjectiveView): boolean =>
+  REPAIR_NEEDS.includes(need.kind) &&
+  goal.objectives.filter(({ predicate }) => REPAIR_NEEDS.includes(predicate.kind)).length > 1;

@@ -8,10 +8,12 @@ import { MINUTE_MS, ms } from '#kernel';
 import { parseClusterDescription } from '#levels';
 import {
   createClusterLevel,
+  createObjectiveTracker,
   createRunbook,
   createSession,
   findManualRecoveries,
   followHelp,
+  getClues,
   listOpenRisks,
   SANDBOX_SEED,
   type Session,
@@ -266,6 +268,16 @@ describe('the start of a lab', () => {
   it('has a different first hint for each objective', () => {
     const hints = Object.values(open(pause, unplug, turnOff).text.objectives).map(({ hints }) => hints[0]);
     expect(hints).toEqual([...new Set(hints)]);
+  });
+
+  it("does not quote one problem's risk in the hint for another (H7)", () => {
+    const listHintKinds = ({ session }: ReturnType<typeof open>) =>
+      createObjectiveTracker(session)
+        .objectives()
+        .filter(({ id }) => id.startsWith('repair-'))
+        .map((view) => getClues(session, view, null)?.symptoms.map(({ kind }) => kind));
+    expect(listHintKinds(open(unplug))).toEqual([['risk']]);
+    expect(listHintKinds(open(turnOff, unplug))).toEqual([[], []]);
   });
 });
 
