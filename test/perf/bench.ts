@@ -9,6 +9,7 @@ import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-l
 import { longRunBenchmark } from './sections/engine-long.ts';
 import { failureTestBenchmark } from './sections/failure-test.ts';
 import { findingsBenchmark } from './sections/findings.ts';
+import { firstFindingBenchmark } from './sections/first-finding.ts';
 import { gradebookBenchmark } from './sections/gradebook.ts';
 import { helpBenchmark } from './sections/help.ts';
 import { resumeBenchmark } from './sections/resume.ts';
@@ -38,6 +39,7 @@ const SECTIONS: readonly BenchSection[] = [
   findingsBenchmark,
   roomStartupBenchmark,
   resumeBenchmark,
+  firstFindingBenchmark,
   roomRenderingBenchmark,
   clusterViewBenchmark,
 ];

@@ -1,11 +1,18 @@
-// Every worker bundles its own copy of the engine, so this one does both kinds of work on a run in progress.
+// Every worker bundles its own copy of the engine, so this one does all the work on a run.
 import { createHelpPlanner, type HelpRequest, type HistoryRequest, replayHistory } from '#session';
+import { type ReplayRequest, runReplays } from './history/run-replays.ts';
 
-export type RunWorkerRequest = { readonly history: HistoryRequest } | { readonly help: HelpRequest };
+export type RunWorkerRequest =
+  { readonly history: HistoryRequest } | { readonly help: HelpRequest } | { readonly replays: ReplayRequest };
 export type HistoryReply = ReturnType<typeof replayHistory>;
 
 const planHelp = createHelpPlanner();
 
-self.addEventListener('message', ({ data }: MessageEvent<RunWorkerRequest>) =>
-  self.postMessage('help' in data ? planHelp(data.help) : replayHistory(data.history)),
-);
+self.addEventListener('message', ({ data }: MessageEvent<RunWorkerRequest>) => {
+  if ('help' in data) self.postMessage(planHelp(data.help));
+  else if ('history' in data) self.postMessage(replayHistory(data.history));
+  else {
+    runReplays(data.replays);
+    self.close();
+  }
+});

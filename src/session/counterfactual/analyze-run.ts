@@ -42,7 +42,13 @@ export function* analyzeRunStepwise(session: Session): Generator<number, RunAnal
   const mistakes = yield* asThird(search.run(), 0);
   const spared = yield* asThird(computeCounterfactualsStepwise(session, budgets.spared), 1);
   yield 2 / 3;
-  const evidence = { run: new RunHistory(session), budget: budgets.claims, search, spared };
+  const evidence = {
+    run: new RunHistory(session),
+    budget: budgets.claims,
+    search,
+    spared,
+    worlds: new Map(),
+  };
   const findings =
     getLevelActivity(session.level).score === 'downtime' ? listRunFindings(evidence, mistakes) : [];
   const fixes = session.report().medal === 'gold' ? listFixes(evidence) : [];

@@ -1,7 +1,7 @@
 // Proves the claims of findings by replaying the run (F6).
 import { executeCommand, type World } from '#domain';
 import { lostUserMs } from '#domain/selectors';
-import { minutes, ms } from '#kernel';
+import { minutes, ms, serializeCanonical } from '#kernel';
 import { type CounterfactualList, USER_MINUTE } from '../counterfactual/counterfactual-types.ts';
 import type { MistakeSearch } from '../counterfactual/find-mistakes.ts';
 import { replayWithFixes } from '../counterfactual/replay-with-fixes.ts';
@@ -21,6 +21,14 @@ export interface Evidence {
   /** The replays that the searches for mistakes and weaknesses have already made. */
   readonly search: MistakeSearch;
   readonly spared: CounterfactualList;
+  /** The worlds that proofs have reached, by the path to each. Many claims share a replay, or its first steps. */
+  readonly worlds: Map<string, World>;
+}
+
+function reach({ worlds }: Evidence, path: string, replay: () => World): World {
+  const world = worlds.get(path) ?? replay();
+  worlds.set(path, world);
+  return world;
 }
 
 type ClaimOf<Kind extends Claim['kind']> = Extract<Claim, { kind: Kind }>;
@@ -35,34 +43,32 @@ function isChangedBy(
 ) {
   const { run, budget } = evidence;
   if (isTrue(run.worldAt(moment), fact) !== wasTrue) return false;
-  return (
-    isTrue(
-      replayUntil(
-        run.session,
-        toEntries(evidence, seqs),
-        { ...moment, at: moment.at + laterMs },
-        budget,
-        true,
-      ),
-      fact,
-    ) !== wasTrue
-  );
+  const until = { ...moment, at: moment.at + laterMs };
+  const replay = () => replayUntil(run.session, toEntries(evidence, seqs), until, budget, true);
+  return isTrue(reach(evidence, serializeCanonical([until, seqs]), replay), fact) !== wasTrue;
 }
 
-function playSteps({ run, budget }: Evidence, { moment, steps, until }: ClaimOf<'fixes'>): World {
-  let world = run.worldAt(moment);
+function playSteps(evidence: Evidence, { moment, steps, until }: ClaimOf<'fixes'>): World {
+  const { run, budget } = evidence;
+  let path = serializeCanonical(moment);
+  let world = reach(evidence, path, () => run.worldAt(moment));
+  const follow = (leg: unknown, replay: () => World) => {
+    path += ` ${serializeCanonical(leg)}`;
+    world = reach(evidence, path, replay);
+  };
+  const wait = (at: number) => follow(at, () => advanceWorld(world, ms(at), budget.visit));
   for (const [index, { at, command }] of steps.entries()) {
-    world = advanceWorld(world, ms(at), budget.visit);
-    budget.spend('command');
-    const entry = {
-      seq: (run.log.at(-1)?.seq ?? 0) + index + 1,
-      at: world.now,
-      actor: 'script',
-      command,
-    } as const;
-    if (world.goal.outcome === 'running') world = executeCommand(world, entry).world;
+    wait(at);
+    const entry = { seq: (run.log.at(-1)?.seq ?? 0) + index + 1, at: world.now, command };
+    follow(command, () => {
+      budget.spend('command');
+      return world.goal.outcome === 'running'
+        ? executeCommand(world, { ...entry, actor: 'script' }).world
+        : world;
+    });
   }
-  return advanceWorld(world, ms(until), budget.visit);
+  wait(until);
+  return world;
 }
 
 /** Each proof returns whether its claim is true or, if the claim has a figure, the claim with that figure. */

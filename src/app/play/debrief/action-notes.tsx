@@ -4,11 +4,11 @@ import { describeCommand } from '#content';
 import type { DowntimeCauseRow, ScoreReport } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import { findClosedLogGap, findFutileMove, findVersionMismatch, sumLoss } from '#session';
+import type { CounterfactualSearchState } from '../../game/history/use-replays.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { listProcessNotes } from './process-notes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
-import type { CounterfactualSearchState } from './use-replays.ts';
 import type { JudgedRun } from './verdict-text.ts';
 import './case-cards.css';
 

@@ -6,6 +6,7 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
 import { findManualRecoveries, getLevelActivity, type Moment } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
+import { getAnalysis, useBackgroundReplays } from '../../game/history/use-replays.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
@@ -37,7 +38,6 @@ import { ShareResultCard } from './share-result.tsx';
 import { DebriefTimeline } from './timeline.tsx';
 import { listInterruptions, listTimelineNotes } from './timeline-notes.ts';
 import { useFindingHistory } from './use-finding-history.ts';
-import { getAnalysis, useBackgroundReplays } from './use-replays.ts';
 import { DowntimeCard, Verdict } from './verdict.tsx';
 import { endedBeforeService } from './verdict-text.ts';
 import './debrief.css';
@@ -57,6 +57,7 @@ function LabDebrief(props: DebriefViewProps) {
   const { session, mode, back, classRun } = props;
   const { t, i18n } = useTranslation('debrief');
   const services = useServices();
+  const replays = useBackgroundReplays(session);
   // The run may still be in progress, so take a snapshot when the debrief opens.
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
   const [at, setAt] = useState(() => firstFaultAt(world));
@@ -92,7 +93,6 @@ function LabDebrief(props: DebriefViewProps) {
   );
   const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
   const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
-  const replays = useBackgroundReplays(session);
   const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
   const { reference } = replays;
   const nameCause = (id: string) => {

@@ -3,6 +3,7 @@ import { describeCommand, translateFor } from '#content';
 import type { FixableWeaknessId } from '#domain';
 import { translate } from '#i18n';
 import { type Finding, forkWithFixes, withoutAnswers } from '#session';
+import { type CounterfactualSearchState, getAnalysis } from '../../game/history/use-replays.ts';
 import { continueInSolo } from '../../game/solo-run.ts';
 import { useServices } from '../../platform/services.ts';
 import { CodeText } from '../../shell/code-text.tsx';
@@ -10,7 +11,6 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatSimulatedClock } from '../room/clock-text.ts';
 import { ActionNotes } from './action-notes.tsx';
-import { type CounterfactualSearchState, getAnalysis } from './use-replays.ts';
 import { formatFinding, type JudgedRun } from './verdict-text.ts';
 import './findings-card.css';
 

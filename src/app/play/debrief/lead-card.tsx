@@ -5,13 +5,13 @@ import { translate } from '#i18n';
 import { ms } from '#kernel';
 import type { Finding, Fix, Moment, Scene, Session } from '#session';
 import { prepareHistory } from '../../game/history/prepare-history.ts';
+import { type CounterfactualSearchState, getAnalysis } from '../../game/history/use-replays.ts';
 import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { usePlayAgain } from './debrief-header.tsx';
 import { PlaceFigure } from './place-figure.tsx';
-import { type CounterfactualSearchState, getAnalysis } from './use-replays.ts';
 import { formatFinding, getFindingContext, type JudgedRun } from './verdict-text.ts';
 import './lead-card.css';
 

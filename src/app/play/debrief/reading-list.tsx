@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
+import type { CounterfactualSearchState } from '../../game/history/use-replays.ts';
 import { HandbookDialog } from '../../handbook/handbook-dialog.tsx';
 import { type LinkTarget, PageLinks, PageNavigationContext } from '../../handbook/page-link.tsx';
 import { recommendPagesForRun } from '../../handbook/recommended-pages.ts';
 import { SectionCard } from '../../shell/controls/card.tsx';
-import type { CounterfactualSearchState } from './use-replays.ts';
 import '../../handbook/handbook.css';
 
 /** A debrief card with links to the handbook pages that are relevant to the run. */

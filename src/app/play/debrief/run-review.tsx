@@ -4,6 +4,7 @@ import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { isRealTimeShift, listEncounteredVariants, type Session } from '#session';
 import { lazyView } from '#ui';
+import type { ReplayResults } from '../../game/history/use-replays.ts';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { ApproachesCard } from './approaches-card.tsx';
@@ -16,7 +17,6 @@ import { describeInjectedFaults, sumInjectedDowntime } from './injected-faults.t
 import { selectSummary } from './lesson-summary.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnresolvedProblems } from './unresolved-problems.ts';
-import type { ReplayResults } from './use-replays.ts';
 import type { JudgedRun } from './verdict-text.ts';
 
 const ProposalReview = lazyView(async () => (await import('./proposal-review.tsx')).ProposalReview);

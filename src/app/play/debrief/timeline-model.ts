@@ -151,7 +151,7 @@ export function findLatestMark(marks: readonly TimelineMark[], at: number): Time
 }
 
 /** Returns the ledger's outages, including ongoing ones, sorted by start time. */
-export function listOutages(world: World): readonly Outage[] {
+export function listOutages(world: Pick<World, 'ledger' | 'now'>): readonly Outage[] {
   const open = Object.values(world.ledger.open).map((outage) => ({ ...outage, to: world.now }));
   return [...world.ledger.entries, ...open]
     .map(({ from, to, users, counted, kind }) => ({

@@ -2,10 +2,10 @@ import { describeCommand } from '#content';
 import type { World } from '#domain';
 import { t, translate } from '#i18n';
 import { type Session, type TimedCommand, withoutAnswers } from '#session';
+import { type CounterfactualSearchState, getAnalysis } from '../../game/history/use-replays.ts';
 import type { CauseFinding } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import type { TimelineNote } from './timeline-model.ts';
-import { type CounterfactualSearchState, getAnalysis } from './use-replays.ts';
 
 const actionTones = { mistake: 'harm', outage: 'risk', needless: 'work' } as const;
 

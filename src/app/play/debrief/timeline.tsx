@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { DowntimeCauseRow, World } from '#domain';
 import { listDetectedNodeFailures } from '#domain/selectors';
 import { formatNumber } from '#i18n';
+import type { ReferenceTimeline } from '../../game/history/run-replays.ts';
 import { ToggleButton } from '../../shell/controls/button.tsx';
 import { useElementSize } from '../../shell/use-element-size.ts';
 import { formatSimulatedClock } from '../room/clock-text.ts';
-import type { ReferenceTimeline } from './debrief-worker.ts';
 import type { EventFormatter } from './event-formatter.ts';
 import { TimelineChart } from './timeline-chart.tsx';
 import {
@@ -60,7 +60,7 @@ export function DebriefTimeline(props: {
     () => sumOutages(withManualRecoveries(listOutages(world), manualRecoveries)),
     [world, manualRecoveries],
   );
-  const referenceOutages = useMemo(() => sumOutages(reference?.outages ?? []), [reference]);
+  const referenceOutages = useMemo(() => sumOutages(reference ? listOutages(reference) : []), [reference]);
   const stops = useMemo(() => listSliderStops(marks, endMs), [marks, endMs]);
   const incidentRange = useMemo(() => getIncidentTimeRange(outages, marks, endMs), [outages, marks, endMs]);
   const { range, canZoom, isZoomed, setIsZoomed } = useZoom(incidentRange, endMs, at);

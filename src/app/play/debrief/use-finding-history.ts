@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { i18n } from '#i18n';
 import type { Finding } from '#session';
+import type { CounterfactualSearchState } from '../../game/history/use-replays.ts';
 import { findCommandOf } from '../../platform/progress/find-topic.ts';
 import {
   FINDING_HISTORY_KEY,
@@ -10,7 +11,6 @@ import {
 } from '../../platform/progress/finding-history.ts';
 import { useServices } from '../../platform/services.ts';
 import { openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
-import type { CounterfactualSearchState } from './use-replays.ts';
 import { formatFinding, type JudgedRun } from './verdict-text.ts';
 
 function toStored(finding: Finding, run: JudgedRun): StoredFinding {

@@ -1,7 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getOutcome } from '#session';
+import { getLevelActivity, getOutcome } from '#session';
 import type { Game } from '../../game/game.ts';
+import { startReplays } from '../../game/history/use-replays.ts';
 import { useSessionValue } from '../../game/use-frame.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { LinkButton } from '../../shell/controls/button.tsx';
@@ -29,6 +30,12 @@ export function RunEndedNotice({ game: { session, exit, can } }: { readonly game
     }
     previousOutcome.current = outcome;
   }, [outcome, hadWrapUp, t]);
+  const hasFindings =
+    outcome !== 'running' && can.debrief && getLevelActivity(session.level).score === 'downtime';
+  // The analysis is then ready when the debrief opens.
+  useEffect(() => {
+    if (hasFindings) startReplays(session);
+  }, [hasFindings, session]);
   if (outcome === 'running') return null;
   return (
     <div className="top-ended">

@@ -1,4 +1,4 @@
-import type { Command, DomainEvent, DomainEventType } from '#domain';
+import type { Command, DomainEvent, DomainEventType, World } from '#domain';
 import type { CommandLogEntry } from '#kernel';
 import {
   type ApproachComparison,
@@ -7,20 +7,20 @@ import {
   createSession,
   findClosestMistake,
   isRealTimeShift,
-  openSave,
   type RunAnalysis,
+  replayHistory,
+  resumeSave,
   runScriptOnTarget,
+  type SavedHistory,
   type Session,
   sessionToScriptTarget,
   startScriptedShift,
 } from '#session';
-import { listOutages, type Outage } from './timeline-model.ts';
 
 /** Timeline data from playing the reference solution with the same seed. */
-export interface ReferenceTimeline {
+export interface ReferenceTimeline extends Pick<World, 'ledger' | 'now'> {
   readonly events: readonly DomainEvent[];
   readonly log: readonly CommandLogEntry<Command>[];
-  readonly outages: readonly Outage[];
   /** The downtime of the reference solution and of plausible wrong approaches, or null if there are none. */
   readonly answers: ApproachComparison | null;
   /** The ID of the wrong approach that the trainee's run most resembles, if any. */
@@ -29,10 +29,13 @@ export interface ReferenceTimeline {
 
 export interface ReplayRequest {
   readonly save: unknown;
+  /** Whether the page lacks the run's history, which the worker has to replay in any case. */
+  readonly needsHistory: boolean;
 }
 
-/** A message from the worker: first search progress, then the search result, and then the reference run. */
+/** A message from the worker: the history, the search's progress, its result, and then the reference run. */
 export type ReplayWorkerMessage =
+  | { readonly kind: 'history'; readonly checkpoints: ReturnType<SavedHistory['listCheckpoints']> }
   | { readonly kind: 'reference'; readonly run: ReferenceTimeline }
   | { readonly kind: 'progress'; readonly share: number }
   | ({ readonly kind: 'found' } & RunAnalysis)
@@ -57,19 +60,24 @@ function playReferenceRun(own: Session): ReferenceTimeline {
   return {
     events: world.events.filter(({ type, at }) => at >= 0 && referenceEventTypes.includes(type)),
     log: session.log(),
-    outages: listOutages(world),
+    ledger: world.ledger,
+    now: world.now,
     answers: compareSolutionToAlternatives({ level, seed }),
     closestMistake: findClosestMistake(own),
   };
 }
 
 /** Analyzes a save and plays its reference solution, and posts the results. */
-function runReplays({ save }: ReplayRequest): void {
-  const opened = openSave(save, () => null);
-  if (!opened.ok) {
+export function runReplays({ save, needsHistory }: ReplayRequest): void {
+  const opened = resumeSave(save, () => null);
+  const history = opened.ok ? opened.value.savedHistory : null;
+  const replayed = history && replayHistory(history.request);
+  if (!opened.ok || replayed?.ok === false) {
     send({ kind: 'failed' });
     return;
   }
+  if (replayed) history?.load(replayed.value);
+  if (replayed && needsHistory) send({ kind: 'history', checkpoints: replayed.value });
   const search = analyzeRunStepwise(opened.value);
   let step = search.next();
   for (; step.done !== true; step = search.next()) send({ kind: 'progress', share: step.value });
@@ -78,5 +86,3 @@ function runReplays({ save }: ReplayRequest): void {
   const isOver = opened.value.frame().world.goal.outcome !== 'running';
   if (isOver) send({ kind: 'reference', run: playReferenceRun(opened.value) });
 }
-
-self.addEventListener('message', ({ data }: MessageEvent<ReplayRequest>) => runReplays(data));
