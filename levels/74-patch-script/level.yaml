@@ -142,7 +142,7 @@ scripts:
           Suspend-ClusterNode $node -Cluster $cluster -Drain
 
           Write-Host "Updating $node"
-          Invoke-Command $node { wusa C:\Updates\KB5099001.msu /quiet /norestart }
+          Invoke-Command $node { Add-WindowsPackage -Online -PackagePath C:\Updates\KB5099001.cab -NoRestart }
           Restart-Computer $node -Force -Wait
           while ((Get-ClusterNode $node -Cluster $cluster).State -in 'Down', 'Joining') {
               Start-Sleep 10
@@ -168,7 +168,7 @@ scripts:
           Suspend-ClusterNode $node -Cluster $cluster -Drain -Wait
 
           Write-Host "Updating $node"
-          Invoke-Command $node { wusa C:\Updates\KB5099001.msu /quiet /norestart }
+          Invoke-Command $node { Add-WindowsPackage -Online -PackagePath C:\Updates\KB5099001.cab -NoRestart }
           Restart-Computer $node -Force -Wait
           while ((Get-ClusterNode $node -Cluster $cluster).State -in 'Down', 'Joining') {
               Start-Sleep 10
@@ -194,7 +194,7 @@ scripts:
           Suspend-ClusterNode $node -Cluster $cluster -Drain -Wait
 
           Write-Host "Updating $node"
-          Invoke-Command $node { wusa C:\Updates\KB5099001.msu /quiet /norestart }
+          Invoke-Command $node { Add-WindowsPackage -Online -PackagePath C:\Updates\KB5099001.cab -NoRestart }
           Restart-Computer $node -Force -Wait
           while ((Get-ClusterNode $node -Cluster $cluster).State -in 'Down', 'Joining') {
               Start-Sleep 10
@@ -216,7 +216,7 @@ scripts:
           Suspend-ClusterNode $node -Cluster $cluster -Drain -Wait
 
           Write-Host "Updating $node"
-          Invoke-Command $node { wusa C:\Updates\KB5099001.msu /quiet /norestart }
+          Invoke-Command $node { Add-WindowsPackage -Online -PackagePath C:\Updates\KB5099001.cab -NoRestart }
           Restart-Computer $node -Force -Wait
           while ((Get-ClusterNode $node -Cluster $cluster).State -in 'Down', 'Joining') {
               Start-Sleep 10

@@ -25,7 +25,7 @@ information:
   - label: Cluster
     value: FILECLUS
   - label: Updatepaket
-    value: C:\Updates\KB5099001.msu
+    value: C:\Updates\KB5099001.cab
 objectives:
   first:
     title: Einen Knoten aktualisieren und fortsetzen
@@ -102,5 +102,5 @@ lessons:
     beendet ein gescheiterter Schritt das Skript, bevor der nächste einen Ausfall verursacht. Das Skript muss
     außerdem jedes Ergebnis abwarten, denn ein Befehl kann zurückkehren, bevor seine Arbeit erledigt ist.
   - >-
-    Dieses Lab vereinfacht die Installation. Ein echtes Windows führt `wusa` nicht in einer Remotesitzung aus.
-    Ein produktives Skript verwendet deshalb DISM oder überlässt alles dem clusterfähigen Aktualisieren.
+    Windows führt `wusa` nicht in einer Remotesitzung aus. Das Skript verwendet deshalb das DISM-Cmdlet
+    `Add-WindowsPackage`. Im Betrieb können Sie auch alles dem clusterfähigen Aktualisieren überlassen.

@@ -21,7 +21,7 @@ information:
   - label: Cluster
     value: FILECLUS
   - label: Update package
-    value: C:\Updates\KB5099001.msu
+    value: C:\Updates\KB5099001.cab
 objectives:
   first:
     title: Update and resume one node
@@ -93,5 +93,5 @@ lessons:
     step ends the script before the next one can cause an outage. The script must also wait for each result,
     because a command can return before its work is done.
   - >-
-    This lab simplifies the installation. Real Windows does not run `wusa` in a remote session, so a production
-    script uses DISM, or leaves the whole job to Cluster-Aware Updating.
+    Windows does not run `wusa` in a remote session, so the script uses the DISM cmdlet `Add-WindowsPackage`.
+    In production, you can also leave the whole job to Cluster-Aware Updating.

@@ -30,7 +30,7 @@ const exchangeTools = ['eseutil.exe', 'isinteg.exe'].map((name) => binaryFile(na
 
 const updateFolder: FolderContents = {
   path: 'C:\\Updates',
-  listFiles: () => [binaryFile(`${CUMULATIVE_UPDATE_ID}.msu`, 320, 0)],
+  listFiles: () => ['cab', 'msu'].map((type) => binaryFile(`${CUMULATIVE_UPDATE_ID}.${type}`, 320, 0)),
 };
 
 /** Returns the folders on a server's system drive. */

@@ -91,8 +91,15 @@ export function completeLine(world: World, line: string, at: ShellState): TabCom
   const typed = current?.text ?? '';
   const statement = tokens.filter((token) => token !== current);
   const [command, ...args] = takeAfterLast(statement, ['pipe', 'open']);
-  if (typed.includes('\\'))
-    return offer(typed, completePath({ world, at, reader: untranslatedFormatter }, typed, true));
+  if (typed.includes('\\')) {
+    const paths = completePath({ world, at, reader: untranslatedFormatter }, typed, true);
+    // Each installer reads only one of the update's two packages.
+    const other = sameName(command?.text ?? '', 'Add-WindowsPackage') ? '.msu' : '.cab';
+    return offer(
+      typed,
+      paths.filter((path) => !path.endsWith(other)),
+    );
+  }
   if (command === undefined)
     return offer(typed, [...cmdlets.map(({ name }) => name).toSorted(), ...programNames]);
   const cmdlet = findCmdlet(command.text);

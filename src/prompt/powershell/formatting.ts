@@ -18,7 +18,7 @@ const getWidth = (texts: readonly string[]): number =>
   texts.reduce((most, { length }) => Math.max(most, length), 0);
 
 function formatCell(value: Value = null): string {
-  const items = isKind(value, 'hash') ? value.list().map(([key]) => key) : value;
+  const items = isKind(value, 'hash') ? value.enumerate().map(([key]) => key) : value;
   if (!Array.isArray(items)) return formatValue(items);
   const shown = items.slice(0, MAX_CELL_ITEMS).map((item) => formatValue(item));
   return `{${shown.join(', ')}${items.length > MAX_CELL_ITEMS ? '...' : ''}}`;

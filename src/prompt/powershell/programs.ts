@@ -9,6 +9,7 @@ import { planProgramInput } from '../shell.ts';
 import { parseProgramCall, stripQuotes } from '../tokens.ts';
 import { checkSearch } from './event-wording.ts';
 import { toLines } from './formatting.ts';
+import { checkWusaCall, wusa } from './install-update.ts';
 import { createFatalError, ScriptError } from './messages.ts';
 import { toProgramName } from './program-names.ts';
 import { type Context, createCollector, emit, type Stage, toProgramContext } from './runtime/context.ts';
@@ -16,7 +17,6 @@ import type { Task } from './runtime/runtime.ts';
 import type { CommandNode, Expression } from './syntax/ast.ts';
 import { joinTexts, toText } from './values/convert.ts';
 import { checkLength, toList, type Value } from './values/values.ts';
-import { wusa } from './wusa.ts';
 
 const PROGRAM_STEPS = 400;
 
@@ -141,6 +141,7 @@ export function* createProgramStage(
   hasInput: boolean,
 ): Task<Stage> {
   checkAlias(context, typed, command);
+  if (toProgramName(typed) === 'wusa') checkWusaCall(context);
   const words = [toProgramName(typed) + (/^\w+-\w+$/.test(typed) ? '' : parseProgramCall(typed).rest)];
   for (const { name, value } of command.args) {
     const word = value === undefined ? '' : yield* toWord(context, value);

@@ -16,6 +16,7 @@ type ShutdownOptions = Record<'s' | 'r' | 'a' | 'f' | 'help', boolean> & {
 
 /** The largest value that `-t` accepts. */
 const MAX_DELAY_SECONDS = 600;
+const DEFAULT_DELAY_SECONDS = 30;
 
 /**
  * Simulates `shutdown -s|-r [-m \\computer] [-t seconds] [-f] [-c "comment"]`, which shuts down or restarts
@@ -45,7 +46,9 @@ export const shutdown: Program = (call) => {
     commands: [{ type: options.r ? 'restartComputer' : 'shutDownComputer', node: target.name }],
     opening: [
       messageLine(options.r ? 'shutdown.restarting' : 'shutdown.shuttingDown', { name: target.name }),
-      ...(options.seconds > 0 ? [blankLine, messageLine('shutdown.noDelay')] : []),
+      ...(options.seconds > 0
+        ? [blankLine, messageLine('shutdown.noDelay', { seconds: options.seconds })]
+        : []),
     ],
   });
 };
@@ -83,7 +86,7 @@ function parseOptions(words: readonly string[], local: string): ShutdownOptions 
     f: false,
     help: false,
     machine: local,
-    seconds: 0,
+    seconds: DEFAULT_DELAY_SECONDS,
     bad: '',
   };
   const rest = words.map(stripQuotes);

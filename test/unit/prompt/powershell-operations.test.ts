@@ -103,7 +103,7 @@ test('neither a level nor a fault adds a console to Server Core', () => {
 
 test('a script patches another node, and waits in simulated time (WS-56)', () => {
   const script = `$node = Suspend-ClusterNode B -Drain -Wait
-    Invoke-Command $node { ${INSTALL} /norestart }
+    Invoke-Command $node { Add-WindowsPackage -Online -PackagePath C:\\Updates\\KB5099001.cab -NoRestart }
     Restart-Computer $node -Wait -Force
     while ($node.State -ne 'Paused') { Start-Sleep 5 }
     ($node | Resume-ClusterNode).State; (Get-HotFix -ComputerName B).HotFixID`;
@@ -144,4 +144,33 @@ test('the network cmdlets show a lost link', () => {
   expect(type('(Get-NetAdapter private -CimSession B).Status')).toBe('Disconnected');
   expect(type('(Get-ClusterNetworkInterface -Node B -Network private).State')).toBe('Unreachable');
   expect(type('Test-Connection B, Z -Quiet')).toBe('True\nFalse');
+});
+
+test('a script waits for wusa only through a pipe, and installs remotely only with DISM', () => {
+  const { type, world } = openPowerShell();
+  expect(type(`${INSTALL} /norestart; Restart-Computer -Force`)).toContain('does not wait for wusa');
+  const refusal = type(`Invoke-Command B { ${INSTALL} /norestart }`);
+  expect([getUpdateStatus(world(), 'A'), getUpdateStatus(world(), 'B')]).toEqual(['missing', 'missing']);
+  const remedy = /Add-WindowsPackage.*-NoRestart/.exec(refusal)?.[0] ?? '';
+  expect(type(remedy.replace('.cab', '.msu'))).toContain('Use C:\\Updates\\KB5099001.cab');
+  expect(type(`(Invoke-Command B { ${remedy} }).RestartNeeded`)).toMatch(/True$/);
+  expect(type(`${INSTALL} /norestart | Out-Null; 'done'`)).toMatch(/done$/);
+  for (const node of ['A', 'B']) expect(getUpdateStatus(world(), node)).toBe('pendingRestart');
+});
+
+test('only an ordered hash table keeps its order', () => {
+  const { type } = openPowerShell();
+  expect(type("@{ a = 1; b = 2 }.Keys -join ''")).toBe('ba');
+  expect(type("([ordered]@{ a = 1; b = 2 }).Values -join ''")).toBe('12');
+  expect(type("([pscustomobject]@{ a = 1; b = 2 } | Format-List | Out-String) -match '(?s)a.*b'")).toBe(
+    'True',
+  );
+});
+
+test('a directory search does not silently omit a user', () => {
+  const { type } = openPowerShell({ createAccount: 'helper' });
+  type('dsrm "CN=helper,CN=Users,DC=corp,DC=example" -noprompt');
+  const find = (filter: string) => type(`Get-ADObject -Filter '${filter}' -IncludeDeletedObjects`);
+  expect(find('isDeleted -eq $true')).toContain('also finds a user');
+  expect(find('isDeleted -eq $true -and ObjectClass -eq "computer"')).toBe('');
 });

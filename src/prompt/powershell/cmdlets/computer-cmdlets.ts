@@ -2,6 +2,7 @@ import type { ComputerNode, World } from '#domain';
 import { CUMULATIVE_UPDATE_ID, getUpdateStatus, isWindowsRunning } from '#domain/selectors';
 import { seconds } from '#kernel';
 import type { CmdletCall, CmdletSpec } from '../cmdlet-spec.ts';
+import { addWindowsPackage } from '../install-update.ts';
 import { attempt, createError, notSimulated, ScriptError } from '../messages.ts';
 import { tryProgram } from '../programs.ts';
 import { type Context, catchJump, toProgramContext } from '../runtime/context.ts';
@@ -14,7 +15,7 @@ import { convertTo, toNumber } from '../values/convert.ts';
 import { CUSTOM_OBJECT, createObject, isKind, PsObject, toList, type Value } from '../values/values.ts';
 
 const MODULES =
-  /^(?:FailoverClusters|ServerManager|SmbShare|NetAdapter|NetTCPIP|Microsoft\.PowerShell\.\w+)$/i;
+  /^(?:Dism|FailoverClusters|ServerManager|SmbShare|NetAdapter|NetTCPIP|Microsoft\.PowerShell\.\w+)$/i;
 
 /** Connects to each computer at the time at which the script gets to it. */
 function* forEachComputer(call: CmdletCall, run: (node: ComputerNode, typed: string) => Task): Task {
@@ -122,6 +123,7 @@ const shutdownParameters = [
 ] as const;
 
 export const computerCmdlets: readonly CmdletSpec[] = [
+  addWindowsPackage,
   {
     name: 'Get-HotFix',
     parameters: [

@@ -3,7 +3,7 @@ import { listComputerObjects, rows } from '#domain/selectors';
 import { findDirectoryError } from '../../directory/connection.ts';
 import { requireValue } from '../binding.ts';
 import type { Change, CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
-import { createError, notSimulated, toRejectionError } from '../messages.ts';
+import { createError, createFatalError, notSimulated, toRejectionError } from '../messages.ts';
 import { toText } from '../values/convert.ts';
 import { isLike } from '../values/patterns.ts';
 import { createObject } from '../values/values.ts';
@@ -31,18 +31,25 @@ function parseCondition(text: string): (computer: Computer) => boolean {
 
 function getObjects(call: CmdletCall): PipelineData {
   const { world, args } = call;
-  const conditions = requireValue(args, 'Filter')
-    .trim()
-    .split(/\s+-and\s+/i)
-    .map(parseCondition);
+  const filter = requireValue(args, 'Filter').trim();
+  const conditions = filter.split(/\s+-and\s+/i).map(parseCondition);
   connectToDirectory(call);
+  const users: readonly Computer[] = [
+    ...rows(world, 'account'),
+    ...world.events.flatMap(({ type, data }) =>
+      type === 'account.deleted' ? { name: data.account, deleted: true } : [],
+    ),
+  ];
+  const isFound = (one: Computer) =>
+    (args.IncludeDeletedObjects || !one.deleted) && conditions.every((test) => test(one));
+  if (!/ObjectClass/i.test(filter) && users.some(isFound)) throw createFatalError('userObjects');
   const computers: readonly Computer[] = [
     ...rows(world, 'node').filter(({ domain }) => domain !== null),
     ...listComputerObjects(world),
   ];
   return {
     objects: computers
-      .filter((one) => (args.IncludeDeletedObjects || !one.deleted) && conditions.every((test) => test(one)))
+      .filter(isFound)
       .map(({ name, deleted }) =>
         createObject(
           'ADObject',

@@ -18,7 +18,10 @@ export function copyValue(runtime: Runtime, value: Value, depth = 0): Value {
   runtime.spend(getSize(value) / 10);
   const copy = (item: Value) => copyValue(runtime, item, depth + 1);
   if (Array.isArray(value)) return value.map(copy);
-  if (value.kind === 'hash') return new PsHash(value.list().map(([key, item]) => [key, copy(item)]));
+  if (value.kind === 'hash')
+    return Object.assign(new PsHash(value.list().map(([key, item]) => [key, copy(item)])), {
+      isOrdered: value.isOrdered,
+    });
   value.refresh(runtime.context.world);
   const isCustom = value.type === CUSTOM_OBJECT;
   const entries = value.list().map(([key, item]) => [key, copy(isCustom ? item : flatten(item))] as const);

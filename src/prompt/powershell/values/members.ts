@@ -121,7 +121,7 @@ const toEntry = ([key, value]: readonly [Value, Value]) =>
     { view: ['Name', 'Value'], widths: [30] },
   );
 
-export const listEntries = (hash: PsHash): Value[] => hash.list().map(toEntry);
+export const listEntries = (hash: PsHash): Value[] => hash.enumerate().map(toEntry);
 
 export function toKey(value: Value): Value {
   if (value === null) throw createError('nullKey');
@@ -221,8 +221,8 @@ export function getProperties(world: World, self: Value): PsObject {
   if (!isKind(self, 'hash')) return from({});
   return from({
     Count: self.size,
-    Keys: self.list().map(([key]) => key),
-    Values: self.list().map(([, value]) => value),
+    Keys: self.enumerate().map(([key]) => key),
+    Values: self.enumerate().map(([, value]) => value),
   });
 }
 

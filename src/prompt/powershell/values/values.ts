@@ -74,6 +74,11 @@ export class PsHash extends Dictionary<Value> {
   readonly kind = 'hash';
   /** An `[ordered]` table treats a numeric index as a position. */
   isOrdered = false;
+
+  /** Any other table has no defined order. Reversing it exposes a script that relies on one, as Windows would. */
+  enumerate() {
+    return this.isOrdered ? this.list() : this.list().toReversed();
+  }
 }
 
 /** How an object of a simulated type is displayed and changed. */
