@@ -16,12 +16,20 @@ import { formatSimulatedClock } from './clock-text.ts';
 /** Matches the text fields and dialogs in which Ctrl+Z does not undo game actions. */
 const IGNORED_TARGETS = 'input:not([type=checkbox], [type=radio]), textarea, dialog, [contenteditable=true]';
 
+/** An action is named after its first command, unless that only prepared a removal. */
+const findMainEntry = ({ session }: Game, first: CommandLogEntry<Command>): CommandLogEntry<Command> =>
+  session.deeds().findLast(({ seq, command }) => seq >= first.seq && /^(delete|evict)/.test(command.type)) ??
+  first;
+
 /** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   const onUndo = useCallback(() => void undo(game), [game]);
   useUndoKey(onUndo);
-  const action = useSessionValue(game.session, () => game.undoHistory.lastAction());
+  const action = useSessionValue(game.session, () => {
+    const first = game.undoHistory.lastAction();
+    return first && findMainEntry(game, first);
+  });
   if (action === null) return null;
   const label = t('undo.button', { deed: describeCommand(action.command, translate) });
   return (
@@ -38,8 +46,9 @@ export const canUndo = ({ can, mode }: Game): boolean => can.controls && modes[m
 async function undo(game: Game): Promise<void> {
   const action = game.undoHistory.lastAction();
   if (action === null || (needsHistory(game, action.at) && !(await loadHistory(game)))) return;
+  const named = findMainEntry(game, action);
   game.undoHistory.undo();
-  confirmUndo(game, action);
+  confirmUndo(game, named);
 }
 
 /** Returns to a point that Help has proposed. */
