@@ -48,18 +48,19 @@ function dismountUnresolved(
   tx: Tx,
   evs: ExchangeVirtualServer,
   placed: readonly StoreWithStorageGroup[],
+  findLostPath = ({ group, store }: StoreWithStorageGroup) => findUnresolvedStorePath(tx.world, group, store),
 ): void {
-  const lost = placed.filter(({ group, store }) => findUnresolvedStorePath(tx.world, group, store) !== null);
+  const lost = placed.filter((one) => findLostPath(one) !== null);
   const [first] = lost;
   if (first === undefined) return;
-  const path = findUnresolvedStorePath(tx.world, first.group, first.store) ?? '';
+  const path = findLostPath(first) ?? '';
   const stores = lost.map(({ store }) => store);
   for (const store of stores) signalStore(tx, store, { type: 'DISMOUNT' });
   tx.emit('store.pathLost', evs.id, { server: evs.name, path, stores: stores.length }, 'error');
 }
 
 /**
- * Dismounts stores whose volume is locked or has lost its drive letter or mount point. A running database
+ * Dismounts stores whose volume is locked or has lost its drive letter. A running database
  * detects this no later than when it creates its next log file [GK]. The files remain intact, so an
  * administrator can restore the path and mount the stores again.
  */
@@ -67,6 +68,18 @@ export function dismountStoresWithMissingPaths(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {
     const mounted = storesOf(evs).filter((placed) => getDismountReason(tx.world, evs, placed) === null);
     dismountUnresolved(tx, evs, mounted);
+  }
+}
+
+/**
+ * Dismounts stores that have files below a mount point that was removed. Their paths now resolve to the empty
+ * folder on the host volume, so `dismountStoresWithMissingPaths` does not detect them.
+ */
+export function dismountStoresInFolder(tx: Tx, folder: string): void {
+  const isInFolder = (path: string) => `${path.toLowerCase()}\\`.startsWith(`${folder.toLowerCase()}\\`);
+  for (const evs of rows(tx.world, 'evs')) {
+    const mounted = storesOf(evs).filter((placed) => getDismountReason(tx.world, evs, placed) === null);
+    dismountUnresolved(tx, evs, mounted, (placed) => listStorePaths(placed).find(isInFolder) ?? null);
   }
 }
 

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
+import { dismountStoresInFolder } from '../../exchange/store-paths.ts';
 import { checkDiskManageable, getDiskByNumber } from '../../windows/commands/disk-support.ts';
 import { mountPath } from '../../windows/volumes.ts';
 
@@ -29,6 +29,6 @@ export const removeMountPoint: CommandSpec<RemoveMountPoint> = {
     const { mountedAt: _mountedAt, ...volume } = assertDefined(disk.volume ?? undefined);
     tx.patch('disk', disk.id, { volume });
     tx.emit('volume.unmounted', disk.id, { disk: number, path });
-    dismountStoresWithMissingPaths(tx);
+    dismountStoresInFolder(tx, path);
   },
 };
