@@ -10,6 +10,7 @@ import {
   buildClusterLog,
   deviceOperatingStatus,
   findNodeByName,
+  getGenerationRules,
   listWindowsEvents,
   type WindowsEvent,
   withLocalTimestamps,
@@ -139,7 +140,7 @@ function formatEvent(
   { world, language, translate }: RenderContext,
 ): readonly string[] {
   const viewerText = (key: string, params = {}) => translate(`consoles-windows:viewer.${key}`, params);
-  const time = toCalendarDate(world.startsAtMs + event.at);
+  const time = toCalendarDate(world.startsAtMs + event.at, getGenerationRules(world).calendarYear);
   const dateFormat: Intl.DateTimeFormatOptions =
     date === 'weekday' ? { weekday: 'long' } : { dateStyle: 'short' };
   const fields = Object.entries({

@@ -1,7 +1,12 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { getEventProviderName, listClusterNodes, type WindowsEvent } from '#domain/selectors';
+import {
+  getEventProviderName,
+  getGenerationRules,
+  listClusterNodes,
+  type WindowsEvent,
+} from '#domain/selectors';
 import { currentLanguage, formatClock } from '#i18n';
 import { getEventMessage } from '#prompt';
 import { canManageNode, type Session } from '#session';
@@ -76,7 +81,7 @@ export function EventsPage({
               ...column(
                 'time',
                 ({ event }) =>
-                  `${formatDate(world.startsAtMs, event.at, currentLanguage().tag)} ${formatClock(world.startsAtMs + event.at)}`,
+                  `${formatDate(world.startsAtMs, event.at, currentLanguage().tag, getGenerationRules(world).calendarYear)} ${formatClock(world.startsAtMs + event.at)}`,
               ),
               sortBy: ({ event }) => event.at,
             },
