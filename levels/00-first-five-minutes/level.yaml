@@ -10,6 +10,7 @@ mailUsers: 120
 certification: [70-223.prepare-hardware, server-plus.availability]
 coach: on
 gradualPanels: true
+guidedTour: true
 constraints: [{ kind: keepRunning, node: NODE1 }]
 tools:
   - cluster-administrator

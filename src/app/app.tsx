@@ -202,9 +202,9 @@ function Screen({ route }: { readonly route: Route }) {
     case 'trainer':
       return <InstructorScreen classId={route.classId} view={route.view} />;
     case 'briefing':
-      return <BriefingScreen levelId={route.levelId} seed={route.seed} />;
+      return <BriefingScreen levelId={route.levelId} seed={route.seed} onYourOwn={route.onYourOwn} />;
     case 'play':
-      return <PlayScreen levelId={route.levelId} seed={route.seed} realTime={route.realTime === true} />;
+      return <PlayScreen levelId={route.levelId} seed={route.seed} onYourOwn={route.onYourOwn === true} />;
     case 'debrief':
       return <DebriefScreen levelId={route.levelId} />;
     case 'year':

@@ -111,6 +111,7 @@ function compilePlayOptions(level: LevelFile) {
   return {
     ...(level.coach === undefined ? {} : { coach: level.coach }),
     ...(level.gradualPanels === undefined ? {} : { hasGradualPanels: level.gradualPanels }),
+    ...(level.guidedTour === undefined ? {} : { isGuidedTour: level.guidedTour }),
     ...(level.teamLab === true ? { isTeamLab: true as const } : {}),
     ...(level.test === undefined ? {} : { isTest: level.test }),
     ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),

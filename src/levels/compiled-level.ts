@@ -32,6 +32,8 @@ export interface CompiledLevel {
   readonly coach?: 'on' | 'offered';
   /** Starts with only the racks and a diagram, and introduces each panel when it is first needed. */
   readonly hasGradualPanels?: true;
+  /** Whether the lab only shows something, so that there is no job to do on one's own. */
+  readonly isGuidedTour?: true;
   /** How much the "At risk" indicator reports. Defaults to full monitoring. */
   readonly monitoring?: RiskReportingMode;
   /** Allows the cluster view to show facts that no console shows. Absent in troubleshooting levels. */

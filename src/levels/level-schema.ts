@@ -191,6 +191,12 @@ export const levelSchema = z.strictObject({
     .literal(true)
     .optional()
     .describe('Starts with only the racks and a diagram, and introduces each panel when it is first needed.'),
+  guidedTour: z
+    .literal(true)
+    .optional()
+    .describe(
+      'Marks a lab that only shows something, so that trainees are not offered to do it on their own.',
+    ),
   test: z
     .literal(true)
     .optional()

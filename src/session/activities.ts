@@ -158,6 +158,12 @@ export function getLevelActivity({ setup }: Pick<CompiledLevel, 'setup'>): Level
   return setup.causes === undefined ? levelActivities.lab : levelActivities.case;
 }
 
+/** Whether trainees can play a level on their own, from its request alone (ADR 0050). */
+export const canPlayOnYourOwn = (
+  { score }: LevelActivity,
+  { isGuidedTour }: Pick<CompiledLevel, 'isGuidedTour'>,
+): boolean => score === 'downtime' && isGuidedTour !== true;
+
 export const toYearLevelId = (challengeId: string): string => `${challengeId}.year`;
 
 /** Returns the challenge whose year has this level ID, or null if the ID is not that of a year. */

@@ -1,4 +1,5 @@
 export {
+  canPlayOnYourOwn,
   getLevelActivity,
   type LevelActivity,
   type LevelActivityKind,

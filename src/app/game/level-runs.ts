@@ -94,6 +94,6 @@ export function findClassDebriefRoute(services: AppServices, levelId: string): R
 export function useResumeRoute(session: Session): Route {
   const game = findOpenGame(useServices());
   const home = game?.session === session ? game.home : null;
-  const realTime = isRealTime(session.frame().world) ? { realTime: true } : {};
+  const realTime = isRealTime(session.frame().world) ? { onYourOwn: true } : {};
   return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...realTime };
 }

@@ -54,7 +54,11 @@ export function createPackageLabRequest(
   };
 }
 
-function startRun(attempt: PackageAttempt, level: CompiledLevel, { levelId, seed, realTime }: PlayRoute) {
+function startRun(
+  attempt: PackageAttempt,
+  level: CompiledLevel,
+  { levelId, seed, onYourOwn: realTime }: PlayRoute,
+) {
   const record = attempt.grades.get();
   // Under policy 2, a seed that the trainee chose could be one whose cause they already know.
   const isGraded = canStartGradedRun(attempt, levelId) && (seed === null || record.policy === 1);

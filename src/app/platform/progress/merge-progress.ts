@@ -1,5 +1,5 @@
 import {
-  bestCaseResults,
+  bestRecords,
   betterMedal,
   getLevelProgress,
   type LevelProgress,
@@ -19,7 +19,7 @@ export function mergeProgress(mine: Progress, theirs: Progress): Progress {
       bestLostUserMs: bests.length === 0 ? null : Math.min(...bests),
       runs: Math.max(own.runs, their.runs),
       wins: Math.max(own.wins, their.wins),
-      ...bestCaseResults(own, their),
+      ...bestRecords(own, their),
       ...pickBestDesign(own, their),
     };
   }

@@ -15,12 +15,22 @@ export interface LevelProgress {
   readonly realTimeMedal?: Medal;
   /** The personal record in real-time mode. Absent until a run qualifies. */
   readonly bestTime?: TimedResult;
+  /** Present once a run on the trainee's own has earned the mark. */
+  readonly hasMark?: true;
+  /** The lowest downtime and the shortest time of the completed runs on the trainee's own. */
+  readonly ownBest?: OwnResult;
   /** The scores of the cheapest design that earned the best medal. Present only for a completed challenge. */
   readonly bestDesign?: DesignScores;
 }
 
+/** The figures of a run on the trainee's own. `seconds` is the real time spent in the room. */
+export interface OwnResult {
+  readonly userMs: number;
+  readonly seconds: number;
+}
+
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
-type CaseResults = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal' | 'bestTime'>;
+type Records = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal' | 'bestTime' | 'hasMark' | 'ownBest'>;
 type PathProgress = Pick<Progress, 'steps' | 'position' | 'shortCoursePosition'>;
 
 /** The trainee's progress in the levels and on the learning path. */
@@ -62,7 +72,7 @@ export function addRunToProgress(
     bestLostUserMs: isBest ? report.lostUserMs : best,
     runs: before.runs + 1,
     wins: before.wins + (won ? 1 : 0),
-    ...bestCaseResults(before, {
+    ...bestRecords(before, {
       diagnosis: report.diagnosis?.grade,
       realTimeMedal: won && report.realTime ? report.medal : undefined,
       bestTime: time,
@@ -103,20 +113,28 @@ export function betterMedal(a: Medal, b: Medal): Medal {
 }
 
 /** Returns the best valid value of each field. Absent fields are omitted to keep the suspend data small. */
-export function bestCaseResults(
-  ...results: readonly { readonly [K in keyof CaseResults]?: unknown }[]
-): CaseResults {
+export function bestRecords(...results: readonly { readonly [K in keyof Records]?: unknown }[]): Records {
   const diagnosis = grades.findLast((grade) => results.some((one) => one.diagnosis === grade));
   const realTimeMedal = medals.findLast((medal) => results.some((one) => one.realTimeMedal === medal));
   // Seeds differ in how long their repairs take, so times are compared relative to the expert time.
   const [bestTime] = results
     .flatMap((one) => parseTimedResult(one.bestTime) ?? [])
     .sort((a, b) => a.seconds * b.expertSeconds - b.seconds * a.expertSeconds || a.seconds - b.seconds);
+  const own = results.flatMap(({ ownBest }) => parseOwnResult(ownBest) ?? []);
+  const getLeast = (figure: keyof OwnResult) => Math.min(...own.map((one) => one[figure]));
   return {
     ...(diagnosis && { diagnosis }),
     ...(realTimeMedal && { realTimeMedal }),
     ...(bestTime && { bestTime }),
+    ...(results.some(({ hasMark }) => hasMark === true) && { hasMark: true }),
+    ...(own.length > 0 && { ownBest: { userMs: getLeast('userMs'), seconds: getLeast('seconds') } }),
   };
+}
+
+export function parseOwnResult(value: unknown): OwnResult | null {
+  const { userMs, seconds } = isRecord(value) ? value : {};
+  const isValid = (one: unknown): one is number => Number.isFinite(one) && Number(one) >= 0;
+  return isValid(userMs) && isValid(seconds) ? { userMs, seconds } : null;
 }
 
 function parseTimedResult(value: unknown): TimedResult | null {
@@ -152,7 +170,7 @@ function parseLevelProgress(value: unknown): LevelProgress | null {
     bestLostUserMs: hasBest ? count('bestLostUserMs') : null,
     runs: count('runs'),
     wins: count('wins'),
-    ...bestCaseResults(value),
+    ...bestRecords(value),
     ...pickBestDesign({ medal, bestDesign: value['bestDesign'] }),
   };
 }

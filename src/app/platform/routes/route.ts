@@ -8,16 +8,21 @@ export type Route =
   | { readonly screen: 'course'; readonly unknown: string | null; readonly moduleId?: string }
   | ModuleRoute
   /** `seed` presets the seed of the run that the briefing starts. */
-  | { readonly screen: 'briefing'; readonly levelId: string; readonly seed?: number }
+  | {
+      readonly screen: 'briefing';
+      readonly levelId: string;
+      readonly seed?: number;
+      readonly onYourOwn?: boolean;
+    }
   /**
-   * A null seed resumes the run in progress, or starts a new run with a random seed. `realTime` starts a new
-   * run of a case in real-time mode.
+   * A null seed resumes the run in progress, or starts a new run with a random seed. `onYourOwn` applies
+   * only to a new run.
    */
   | {
       readonly screen: 'play';
       readonly levelId: string;
       readonly seed: number | null;
-      readonly realTime?: boolean;
+      readonly onYourOwn?: boolean;
     }
   | { readonly screen: 'debrief'; readonly levelId: string }
   /** A year in production for a design challenge: its start page or, with `isRun`, its current run. */
@@ -106,10 +111,12 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (screen === 'year') return { screen, levelId, ...(isYearRun && { isRun: true }) };
   if (screen === 'editor' && CUSTOM_LEVEL_ID.test(levelId)) return { screen: 'editor', levelId };
   const seed = parseSeed(new URLSearchParams(query).get('seed'));
+  const mode = ['own', 'realtime'].some((name) => new URLSearchParams(query).has(name)) && {
+    onYourOwn: true,
+  };
   if (screen === 'brief')
-    return { screen: 'briefing', levelId, ...(typeof seed === 'number' ? { seed } : {}) };
+    return { screen: 'briefing', levelId, ...(typeof seed === 'number' && { seed }), ...mode };
   if (screen !== 'play') return unknown;
-  const mode = new URLSearchParams(query).has('realtime') ? { realTime: true } : {};
   return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed, ...mode };
 }
 
@@ -145,14 +152,14 @@ export function hrefOf(route: Route): string {
     case 'trainer':
       return instructorHref(route);
     case 'briefing':
-      return `#/brief/${route.levelId}${route.seed === undefined ? '' : `?seed=${route.seed}`}`;
+      return levelHref('brief', route);
     case 'debrief':
     case 'editor':
       return `#/${route.screen}/${route.levelId}`;
     case 'year':
       return `#/year/${route.levelId}${route.isRun ? '/run' : ''}`;
     case 'play':
-      return playHref(route);
+      return levelHref('play', route);
   }
 }
 
@@ -201,9 +208,10 @@ function parseInstructorRoute(parts: readonly string[]): Route | null {
   };
 }
 
-function playHref({ levelId, seed, realTime }: Extract<Route, { screen: 'play' }>): string {
-  const query = [seed !== null && `seed=${seed}`, realTime && 'realtime'].filter(Boolean).join('&');
-  return `#/play/${levelId}${query === '' ? '' : `?${query}`}`;
+function levelHref(page: string, route: Extract<Route, { screen: 'play' | 'briefing' }>): string {
+  const { levelId, seed = null, onYourOwn } = route;
+  const query = [seed !== null && `seed=${seed}`, onYourOwn && 'own'].filter(Boolean).join('&');
+  return `#/${page}/${levelId}${query === '' ? '' : `?${query}`}`;
 }
 
 function instructorHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): string {

@@ -26,6 +26,7 @@ interface BriefingProps {
   readonly levelId: string;
   /** The seed from the link that opened the briefing, such as the daily challenge's. */
   readonly seed: number | undefined;
+  readonly onYourOwn?: boolean | undefined;
 }
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
@@ -82,7 +83,12 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
     if (!isValid) return;
     // A finished run stays open for its debrief, and the same seed would lead back to it.
     if (isFinished) await (await import('../../game/level-runs.ts')).archiveLevelRun(services, levelId);
-    navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed), realTime });
+    navigate({
+      screen: 'play',
+      levelId,
+      seed: seed.trim() === '' ? null : Number(seed),
+      onYourOwn: realTime,
+    });
   };
   return (
     <Card as={Form} className="briefing-start" onSubmit={start}>

@@ -88,7 +88,7 @@ export function usePlayAgain({ session, report }: Pick<Props, 'session' | 'repor
   const levelId = session.level.id;
   return async (seed: number) => {
     await archiveLevelRun(services, levelId);
-    navigate({ screen: 'play', levelId, seed, realTime: report.realTime === true });
+    navigate({ screen: 'play', levelId, seed, onYourOwn: report.realTime === true });
   };
 }
 

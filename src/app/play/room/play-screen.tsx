@@ -17,7 +17,7 @@ interface PlayScreenProps {
   readonly levelId: string;
   readonly seed: number | null;
   /** Starts a new run of a case in real-time mode. A run in progress keeps its mode. */
-  readonly realTime: boolean;
+  readonly onYourOwn: boolean;
 }
 
 /** Plays a level alone, or records it for the editor. */
@@ -46,15 +46,15 @@ export function PlayScreen(props: PlayScreenProps) {
 function SoloGame(
   props: PlayScreenProps & { readonly game: Game; readonly actions: RunActions<SoloRefusal> },
 ) {
-  const { levelId, seed, realTime, game, actions } = props;
+  const { levelId, seed, onYourOwn, game, actions } = props;
   const { session } = game;
   const { storage } = useServices();
   useEffect(() => {
-    if (seed === null) navigate({ screen: 'play', levelId, seed: session.seed, realTime }, 'replace');
-  }, [seed, session, levelId, realTime]);
+    if (seed === null) navigate({ screen: 'play', levelId, seed: session.seed, onYourOwn }, 'replace');
+  }, [seed, session, levelId, onYourOwn]);
   useEffect(() => {
-    if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
-  }, [session, realTime]);
+    if (onYourOwn && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
+  }, [session, onYourOwn]);
   // The game may have stayed open while a graded attempt was started in another tab.
   const pin = useResolvedValue(() => findRestrictedAttempt(storage, levelId), levelId);
   useEffect(() => {
