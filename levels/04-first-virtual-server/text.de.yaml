@@ -11,12 +11,12 @@ briefing:
     Gruppe mit eigener IP-Adresse, eigenem Namen und eigenem Datenträger. Wechselt die Gruppe den Knoten,
     findet Outlook dort denselben Server vor.
   - >-
-    Aufgabe: Erstellen Sie in der Clusterverwaltung eine Gruppe für den virtuellen Server. Fügen Sie
-    nacheinander IP-Adresse, Netzwerkname, Datenträger und Systemaufsicht hinzu. Später fällt einer der Knoten
-    aus. Das Failover erfolgt automatisch, aber Sie müssen herausfinden, wie Sie den Knoten wieder in Betrieb
-    nehmen.
+    Aufgabe: Nehmen Sie EVS1 gemäß „Namen und Adressen“ in Betrieb. Später fällt einer der Knoten aus. Das
+    Failover von EVS1 muss automatisch erfolgen, und Sie müssen die volle Redundanz wiederherstellen.
   - >-
-    Hinweise: Sobald der virtuelle Server online ist, zählt jede Unterbrechung als Ausfallzeit.
+    Hinweise: Erstellen Sie in der Clusterverwaltung eine Gruppe. Fügen Sie nacheinander IP-Adresse,
+    Netzwerkname, Datenträger und Systemaufsicht hinzu. Sobald der virtuelle Server online ist, zählt jede
+    Unterbrechung als Ausfallzeit.
 information:
   - label: Exchange-Gruppen
     value: First Administrative Group, First Routing Group

@@ -9,11 +9,12 @@ briefing:
     Concept: Users connect to a virtual server, not to a node. It is a group with its own IP address, name,
     and disk. When the group moves to another node, Outlook finds the same server there.
   - >-
-    Task: In Cluster Administrator, create a group for the virtual server. Add an IP address, a network name,
-    the data disk, and the System Attendant, in that order. Later, one node will fail. Failover is automatic,
-    but you must work out how to return that node to service.
+    Task: Put EVS1 into service as specified in “Names and addresses”. Later, one node will fail. EVS1 must
+    fail over automatically, and you must restore full redundancy.
   - >-
-    Advice: Once the virtual server is online, any interruption counts as downtime.
+    Advice: In Cluster Administrator, create a group. Add an IP address, a network name, the data disk, and
+    the System Attendant, in that order. Once the virtual server is online, any interruption counts as
+    downtime.
 information:
   - label: Exchange groups
     value: First Administrative Group, First Routing Group

@@ -10,13 +10,14 @@ briefing:
     Woche eingerichtet und hat 60 Postfächer. Obwohl EVS2 einwandfrei läuft, wird er unter „Überwachung und
     Status“ als kritisch gemeldet.
   - >-
-    Aufgabe: Erstellen Sie auf EVS2 eine Speichergruppe und einen Postfachspeicher für den Vertrieb.
-    Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beseitigen Sie außerdem die Ursache des
-    Fehlalarms, damit dieser keine echte Störung verdeckt. Beim Ausfall eines Datenträgers dürfen Datenbank
-    und Transaktionsprotokolle nicht zugleich verloren gehen. Jeder Knoten muss weiterhin beide virtuellen
-    Server ausführen können.
+    Aufgabe: Die 120 Postfächer des Vertriebs müssen von EVS1 in einen eigenen Postfachspeicher auf EVS2
+    umziehen. Beim Ausfall eines Datenträgers dürfen dessen Datenbank und Transaktionsprotokolle nicht
+    zugleich verloren gehen. Beseitigen Sie die Ursache des Fehlalarms, damit dieser keine echte Störung
+    verdeckt. Schon eine Stunde nach dem Umzug kann NODE1 ausfallen. Bis dahin müssen die Arbeiten
+    abgeschlossen sein, und jeder Knoten muss beide virtuellen Server ausführen können.
   - >-
-    Hinweise: Der leere Datenträger U ist für die Protokolle vorgesehen.
+    Hinweise: Der Postfachspeicher benötigt eine neue Speichergruppe. Der leere Datenträger U ist für die
+    Protokolle vorgesehen.
   - >-
     Tools: Sie benötigen den Exchange-System-Manager. Sie finden ihn auf jedem Knoten im Startmenü.
 information:

@@ -9,12 +9,12 @@ briefing:
     last week and has 60 mailboxes. Although EVS2 works normally, Monitoring and Status reports it as
     critical.
   - >-
-    Task: On EVS2, create a storage group and a mailbox store for the sales department. Move the department's
-    120 mailboxes to the new store. Then resolve the false alarm so that it does not hide a real problem. A
-    single disk failure must not destroy both the database and its transaction logs, and either node must be
-    able to host both virtual servers.
+    Task: The sales department's 120 mailboxes must move from EVS1 to a store of their own on EVS2. A single
+    disk failure must not destroy both that database and its transaction logs. Resolve the false alarm so that
+    it does not hide a real problem. NODE1 might fail as early as an hour after the move. By then, your work
+    must be complete, and either node must be able to host both virtual servers.
   - >-
-    Advice: Disk U is empty and reserved for the logs.
+    Advice: The store needs a new storage group. Disk U is empty and reserved for the logs.
   - >-
     Tools: You need Exchange System Manager, which is on each node's Start menu.
 information:

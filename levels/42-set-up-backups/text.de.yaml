@@ -9,12 +9,12 @@ briefing:
     Platz. Da beide Knoten dieselben Datenbankdateien verwenden, hilft bei einer beschädigten Datenbank kein
     Failover.
   - >-
-    Aufgabe: Sichern Sie alle Informationsspeicher vollständig und planen Sie eine nächtliche Vollsicherung.
-    Stellen Sie den Postfachspeicher zum Test in einer Speichergruppe für die Wiederherstellung wieder her und
-    entfernen Sie diese Gruppe anschließend. Fällt in dieser Woche eine Datenbank aus, stellen Sie sie aus der
-    Sicherung am ursprünglichen Speicherort wieder her. Sie haben zwei Tage Zeit. Der nächtliche Auftrag darf
-    sich nicht mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden. Zugestellte E-Mails dürfen nicht
-    verloren gehen.
+    Aufgabe: Alle Informationsspeicher benötigen heute eine Vollsicherung und künftig jede Nacht eine geplante
+    Vollsicherung. Der Auftrag darf sich nicht mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden.
+    Weisen Sie noch heute nach, dass sich eine zurückgespielte Kopie des Postfachspeichers in einer
+    Speichergruppe für die Wiederherstellung bereitstellen lässt. Diese Gruppe darf nicht zurückbleiben. Sie
+    sind zwei Tage lang für EVS1 verantwortlich. Fällt eine Datenbank aus, muss sie am ursprünglichen
+    Speicherort wieder in Betrieb gehen, ohne dass zugestellte E-Mails verloren gehen.
   - >-
     Tools: Sie benötigen das Programm „Sicherung“ und den Exchange-System-Manager.
 information:

@@ -6,10 +6,11 @@ briefing:
     been backed up. The transaction logs on drive L grow every day. Both nodes use the same database files, so
     failover offers no protection against a damaged database.
   - >-
-    Task: Take a full backup of every store, and schedule a nightly full backup. Test the backup by restoring
-    the mailbox store to a recovery storage group, and then remove the recovery storage group. If a database
-    fails this week, restore it from backup to its original location. Finish within two days. The nightly job
-    must not overlap online maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
+    Task: Every store needs a full backup today and a scheduled full backup every night. The job must not
+    overlap online maintenance, which runs from midnight to 5:00 AM. Prove today that a restored copy of the
+    mailbox store mounts in a recovery storage group, and do not leave that group behind. You are responsible
+    for EVS1 for two days. If a database fails, it must return to service in its original location, and no
+    delivered email may be lost.
   - >-
     Tools: You need the Backup utility and Exchange System Manager.
 information:

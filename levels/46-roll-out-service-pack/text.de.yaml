@@ -6,20 +6,18 @@ briefing:
   - >-
     Situation: Es ist Samstag, 8:00 Uhr. EVS1 läuft mit Exchange Server 2003 Service Pack 1 und wird von 300
     Benutzern rund um die Uhr verwendet. Für heute ist die Installation von Service Pack 2 freigegeben. Ihr
-    Kollege Tom hatte Nachtdienst und hat nichts dokumentiert. Prüfen Sie deshalb zuerst den Zustand beider
-    Knoten.
+    Kollege Tom hatte Nachtdienst und hat nichts dokumentiert.
   - >-
-    Aufgabe: Erstellen Sie eine Vollsicherung und aktualisieren Sie dann beide Knoten und EVS1 auf Service
-    Pack 2. Setup dauert pro Knoten etwa 25 Minuten und startet den Knoten anschließend neu. Stellen Sie die
-    volle Redundanz her. Prüfen Sie, ob EVS1 auf beiden Knoten läuft, und erstellen Sie zum Abschluss eine
-    weitere Vollsicherung. Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen
-    möglichst kurz. Die erste Sicherung zählt nur, wenn Sie sie vor dem Start von Setup und vor der
-    Aktualisierung von EVS1 erstellen.
+    Aufgabe: Aktualisieren Sie beide Knoten und EVS1 mit möglichst kurzen Unterbrechungen auf Service Pack 2.
+    Vorgeschrieben sind zwei Vollsicherungen: eine, bevor Sie etwas installieren oder aktualisieren, und eine
+    nach der letzten Unterbrechung von EVS1. Zur Abnahme muss der aktualisierte Cluster voll redundant sein,
+    und EVS1 muss in diesem Zustand nach geplantem Verschieben auf jedem Knoten laufen. Werden Sie fertig,
+    bevor der aktive Knoten ausfällt. Damit ist zweieinhalb Stunden nach der Aktualisierung des ersten Knotens
+    zu rechnen, oder ab 10:30 Uhr, falls schon einer aktualisiert ist.
   - >-
-    Hinweise: Setup aktualisiert EVS1 nicht, und EVS1 startet nur auf einem Knoten mit derselben Version.
-    Solange die Knoten unterschiedliche Versionen haben, ist daher kein Failover möglich. Schon zweieinhalb
-    Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde ein Knoten
-    schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
+    Hinweise: Prüfen Sie zuerst den Zustand beider Knoten. Setup dauert pro Knoten etwa 25 Minuten und startet
+    den Knoten anschließend neu. Es aktualisiert EVS1 nicht, und EVS1 startet nur auf einem Knoten mit
+    derselben Version. Solange die Knoten unterschiedliche Versionen haben, ist daher kein Failover möglich.
   - >-
     Tools: Sie benötigen das Programm „Sicherung“, Exchange Service Pack-Setup und die Clusterverwaltung.
 information:

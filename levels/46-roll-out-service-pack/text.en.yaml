@@ -6,17 +6,17 @@ briefing:
   - >-
     Situation: It is 8:00 AM on Saturday. EVS1 runs Exchange Server 2003 Service Pack 1 and serves 300 users
     around the clock. The rollout of Service Pack 2 has been approved for today. Your colleague Tom was on
-    duty last night and left no notes, so check the state of both nodes first.
+    duty last night and left no notes.
   - >-
-    Task: Take a full backup, and then update both nodes and EVS1 to Service Pack 2. Setup takes about 25
-    minutes per node and then restarts the node. Make sure that the cluster is fully redundant, verify that
-    EVS1 runs on each node, and finish with another full backup. Finish by 4:00 PM. The first backup counts
-    only if you take it before you run Setup or upgrade EVS1.
+    Task: Update both nodes and EVS1 to Service Pack 2, with the shortest possible interruptions. The change
+    requires two full backups: one before you install or upgrade anything, and one after the last interruption
+    of EVS1. For acceptance, the updated cluster must be fully redundant, and EVS1 must run on each node in
+    that state after a planned move. Finish before the active node fails, which can happen two and a half
+    hours after the first node is updated, or at 10:30 AM if one already is.
   - >-
-    Advice: Keep interruptions as short as possible. Setup does not upgrade EVS1, which starts only on a node
-    with the same version. EVS1 therefore cannot fail over while the nodes run different versions. The active
-    node might fail as early as two and a half hours after the first node is updated, or at 10:30 AM if a
-    colleague updated a node before you arrived.
+    Advice: Check the state of both nodes first. Setup takes about 25 minutes per node and then restarts the
+    node. It does not upgrade EVS1, which starts only on a node with the same version. EVS1 therefore cannot
+    fail over while the nodes run different versions.
   - >-
     Tools: You need the Backup utility, Exchange Service Pack Setup, and Cluster Administrator.
 information:

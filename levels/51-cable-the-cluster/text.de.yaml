@@ -11,8 +11,12 @@ briefing:
     gemeinsame Datenträger. Die beiden Kabel müssen zu verschiedenen Zielen führen. Zwei Netzkabel an
     derselben Steckdosenleiste fallen gemeinsam aus.
   - >-
-    Aufgabe: Verkabeln Sie NODE1 mit dem Coach. Verkabeln Sie NODE2 danach selbst, oder bitten Sie eine
-    Kollegin und prüfen Sie das Ergebnis. Ziehen Sie zum Test ein Netzkabel, während NODE1 läuft.
+    Aufgabe: Jeder Knoten benötigt zwei Stromkreise, ein öffentliches und ein privates Netzwerk sowie einen
+    Pfad zu jedem Speichercontroller. Wenn beide Knoten verkabelt sind, weisen Sie nach, dass NODE1 mit einem
+    abgezogenen Netzkabel weiterläuft. Übergeben Sie NODE1 eingeschaltet und vollständig verkabelt.
+  - >-
+    Hinweise: Verkabeln Sie NODE1 mit dem Coach. Verkabeln Sie NODE2 danach selbst, oder bitten Sie eine
+    Kollegin und prüfen Sie das Ergebnis.
 information:
   - label: Strom (Vorschlag)
     value: PSU1 an PDU-A, PSU2 an UPS-A

@@ -9,8 +9,11 @@ briefing:
     connect each server twice to power, to the other server, and to the shared disks. The two
     cables must lead to different places. Two cords in the same power strip fail together.
   - >-
-    Task: Cable NODE1 with the coach. Then cable NODE2 yourself, or ask a colleague and check the result. As a
-    test, unplug a power cord while NODE1 is running.
+    Task: Give each node two power feeds, a public and a private network, and a path to each array controller.
+    When both nodes are cabled, prove that NODE1 keeps running with one power cord unplugged. Leave NODE1
+    running and fully cabled.
+  - >-
+    Advice: Cable NODE1 with the coach. Then cable NODE2 yourself, or ask a colleague and check the result.
 information:
   - label: Power (suggestion)
     value: PSU1 to PDU-A, PSU2 to UPS-A

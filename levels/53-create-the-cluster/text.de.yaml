@@ -13,10 +13,13 @@ briefing:
     Cluster weiter. Solange es keinen Cluster gibt, sind die Datenträger ungeschützt. NODE2 muss daher
     ausgeschaltet sein.
   - >-
-    Aufgabe: Fahren Sie NODE2 herunter. Formatieren Sie auf NODE1 die Datenträger in der Datenträgerverwaltung,
-    und erstellen Sie den Cluster in der Clusterverwaltung. Die Warnung vor dem getrennten privaten Netzwerk ist
-    zu erwarten. Starten Sie NODE2 und fügen Sie ihn hinzu. Fahren Sie zum Test NODE1 herunter und wieder
-    hoch. Eine Kollegin bietet Hilfe an; prüfen Sie dann ihre Arbeit.
+    Aufgabe: Erstellen Sie einen Cluster mit zwei Knoten gemäß „Namen und Adressen“. Weisen Sie nach, dass die
+    Cluster Group auf NODE2 läuft, während NODE1 heruntergefahren ist. Am Ende müssen beide Knoten in Betrieb
+    sein.
+  - >-
+    Hinweise: Formatieren Sie die Datenträger in der Datenträgerverwaltung von NODE1, und erstellen Sie den
+    Cluster in der Clusterverwaltung. Die Warnung vor dem getrennten privaten Netzwerk ist zu erwarten.
+    Starten Sie dann NODE2 und fügen Sie ihn hinzu. Wenn eine Kollegin hilft, prüfen Sie ihre Arbeit.
 objectives:
   first-node:
     title: Cluster auf NODE1 erstellen

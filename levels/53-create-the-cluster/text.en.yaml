@@ -10,10 +10,12 @@ briefing:
     lose contact, only the node that holds this disk keeps the cluster running. Until the cluster exists,
     nothing protects the disks, so shut down NODE2 first.
   - >-
-    Task: Shut down NODE2. On NODE1's screen, format the disks in Disk Management, and create the cluster in
-    Cluster Administrator. Expect a warning that the private network is disconnected. Start NODE2 and add it.
-    As a test, shut down NODE1 and start it again. A colleague offers to format the disks and add NODE2, but
-    check their work.
+    Task: Build a two-node cluster as specified in “Names and addresses”. Prove that NODE2 runs the Cluster
+    Group while NODE1 is shut down. Both nodes must be up at the end.
+  - >-
+    Advice: Format the disks in Disk Management on NODE1, and create the cluster in Cluster Administrator.
+    Expect a warning that the private network is disconnected. Then start NODE2 and add it. If a colleague
+    helps, check their work.
 objectives:
   first-node:
     title: Create the cluster on NODE1

@@ -9,9 +9,13 @@ briefing:
     Konzept: Beim Rollenausgleich (Drain) wird ein Knoten angehalten, und seine Rollen wechseln auf andere
     Knoten. Ein angehaltener Knoten übernimmt auch nach einem Neustart keine Rollen, bis Sie ihn fortsetzen.
   - >-
-    Aufgabe: Bearbeiten Sie die Knoten nacheinander: Rollen ausgleichen, aktualisieren, neu starten und
-    fortsetzen. Validieren Sie danach den Cluster. Jedes Verschieben unterbricht die Benutzer kurz. Überlegen
-    Sie daher, mit welchem Knoten Sie beginnen.
+    Aufgabe: Bis 22:00 Uhr müssen beide Knoten das Update haben und wieder in Betrieb sein. Unterbrechen Sie
+    die Benutzer so wenig wie möglich. Zur Abnahme muss der Cluster nach dem letzten Neustart eine
+    vollständige Validierung ohne Warnungen bestehen.
+  - >-
+    Hinweise: Bearbeiten Sie die Knoten nacheinander: Rollen ausgleichen, aktualisieren, neu starten und
+    fortsetzen. Jedes Verschieben unterbricht die Benutzer kurz. Überlegen Sie daher, mit welchem Knoten Sie
+    beginnen.
   - >-
     Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode -Drain`, `Restart-Computer` und
     `Resume-ClusterNode`. Mit `-Wait` meldet der Rollenausgleich, wenn eine Rolle nicht wechseln kann. Führen

@@ -8,8 +8,12 @@ briefing:
     Concept: A drain pauses a node and moves its roles to other nodes. A paused node accepts no roles, even
     after a restart, until you resume it.
   - >-
-    Task: Drain, update, restart and resume one node at a time. Then validate the cluster. Every move briefly
-    interrupts the users, so consider which node to update first.
+    Task: By 10:00 PM, both nodes must have the update and be back in service. Interrupt the users as little
+    as possible. For acceptance, the cluster must pass a complete validation without warnings after the last
+    restart.
+  - >-
+    Advice: Drain, update, restart and resume one node at a time. Every move briefly interrupts the users, so
+    consider which node to update first.
   - >-
     Tools: In PowerShell, use `Suspend-ClusterNode -Drain`, `Restart-Computer` and `Resume-ClusterNode`. Add
     `-Wait` to the drain, so that it reports a role that cannot move. Run `wusa` on the screen of the node
