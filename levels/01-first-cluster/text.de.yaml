@@ -8,16 +8,18 @@ briefing:
     Windows Server 2003, Enterprise Edition, installiert. Switch, Stromversorgung und Domänencontroller sind
     betriebsbereit.
   - >-
-    Aufgabe: Verkabeln Sie die Hardware, konfigurieren Sie Windows und erstellen Sie einen
-    Aktiv/Passiv-Cluster. Installieren Sie Exchange auf beiden Knoten und schalten Sie einen virtuellen
-    Exchange-Server (EVS) online. Bei einer späteren Störung muss das Failover automatisch erfolgen. Ermitteln
-    Sie die Ursache und stellen Sie die Redundanz bis zum Ende des Arbeitstags wieder her.
+    Aufgabe: Bis 17:00 Uhr muss ein virtueller Exchange-Server (EVS) in einem voll redundanten
+    Aktiv/Passiv-Cluster laufen, der den Vorgaben unter „Namen und Adressen“ entspricht. Bei einer späteren
+    Störung muss das Failover automatisch erfolgen. Stellen Sie die Redundanz danach bis zum Ende des
+    Arbeitstags wieder her.
   - >-
-    Hinweise: Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder Knoten hat zwei Hostbusadapter (HBA1
-    und HBA2) für die Speichercontroller A und B. Die Ausfallzeit wird erst gewertet, nachdem Sie den EVS zum
-    ersten Mal online geschaltet haben. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
+    Hinweise: Verkabeln Sie die Hardware, konfigurieren Sie Windows, erstellen Sie den Cluster und
+    installieren Sie Exchange auf beiden Knoten. Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder
+    Knoten hat zwei Hostbusadapter (HBA1 und HBA2) für die Speichercontroller A und B. Die Ausfallzeit wird
+    erst gewertet, nachdem Sie den EVS zum ersten Mal online geschaltet haben. Nehmen Sie sich also Zeit für
+    einen sorgfältigen Aufbau.
   - >-
-    Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
+    Hinweis: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
     -Computer, die Clusterverwaltung, Exchange-Setup sowie „Software“ in der Systemsteuerung.
 information:
   - label: Domäne

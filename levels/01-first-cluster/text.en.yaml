@@ -7,14 +7,14 @@ briefing:
     Enterprise Edition, is installed on both servers. The switch, power feeds, and domain controller are
     ready.
   - >-
-    Task: Cable the hardware, configure Windows, and build an active/passive cluster. Install Exchange on both
-    nodes and bring an Exchange Virtual Server (EVS) online. After users connect, a failure will occur. The
-    cluster must recover without your intervention. By the end of the workday, identify the cause of the
-    failure and restore redundancy.
+    Task: By 5:00 PM, an Exchange Virtual Server (EVS) must be online in a fully redundant active/passive
+    cluster, built as specified in “Names and addresses”. After users connect, a failure will occur. The
+    cluster must recover without your intervention, and you must restore redundancy before the workday ends.
   - >-
-    Advice: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and
-    HBA2, for connecting to array controllers A and B. Downtime is not counted until the EVS first comes
-    online, so take your time building the cluster.
+    Advice: Cable the hardware, configure Windows, build the cluster, and install Exchange on both nodes. Use
+    the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and HBA2, for
+    connecting to array controllers A and B. Downtime is not counted until the EVS first comes online, so take
+    your time building the cluster.
   - >-
     Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
     Administrator, Exchange Setup, and Add or Remove Programs.

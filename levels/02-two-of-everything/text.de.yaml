@@ -10,8 +10,8 @@ briefing:
     Elektriker hat Schmorspuren an der Zuleitung von PDU-A entdeckt. Die Leiste könnte noch heute Vormittag
     ausfallen.
   - >-
-    Aufgabe: Legen Sie Stromversorgung und Speicherpfade redundant aus, bevor PDU-A ausfällt. Sie benötigen
-    dafür nur Kabel und die freien Anschlüsse im Rack.
+    Aufgabe: Legen Sie Stromversorgung und Speicherpfade bis 9:30 Uhr redundant aus, bevor PDU-A ausfällt. Sie
+    benötigen dafür nur Kabel und die freien Anschlüsse im Rack.
   - >-
     Hinweise: Schon das kurze Abziehen eines Kabels kann einen Ausfall verursachen.
 information:

@@ -9,8 +9,8 @@ briefing:
     has only one storage path. An electrician has found scorch marks on the outlet that supplies PDU-A. The
     outlet could fail this morning.
   - >-
-    Task: Eliminate these single points of failure before PDU-A loses power. You need only cables and the
-    unused ports and outlets in the rack.
+    Task: Eliminate these single points of failure by 9:30 AM, before PDU-A loses power. You need only cables
+    and the unused ports and outlets in the rack.
   - >-
     Advice: Unplugging a cable, even briefly, can cause an outage.
 information:

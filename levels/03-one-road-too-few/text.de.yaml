@@ -10,13 +10,13 @@ briefing:
     Clientzugriff dienen. Hinter dem Rack, wo das Taktsignalkabel hängt, wird heute geputzt. Danach sind
     Elektroarbeiten geplant.
   - >-
-    Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
-    Störungen ohne Eingriff übersteht. Reservieren Sie dann das private Netzwerk für die Knoten und machen Sie
-    es zu deren erster Wahl.
+    Aufgabe: Bis 11:00 Uhr benötigen die Taktsignale einen zweiten Netzwerkpfad, damit der Cluster die
+    heutigen Störungen ohne Eingriff übersteht. Das private Netzwerk muss für die Knoten reserviert und deren
+    erste Wahl sein.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung, mit der Sie den Cluster konfigurieren. Wählen Sie dazu in der
-    Leiste über den Racks „NODE1“ und doppelklicken Sie auf dem Desktop des Servers auf „Clusterverwaltung“.
-    Die Netzwerke finden Sie unter „Clusterkonfiguration“.
+    Hinweis: Sie benötigen die Clusterverwaltung, mit der Sie den Cluster konfigurieren. Wählen Sie dazu in
+    der Leiste über den Racks „NODE1“ und doppelklicken Sie auf dem Desktop des Servers auf
+    „Clusterverwaltung“. Die Netzwerke finden Sie unter „Clusterkonfiguration“.
 objectives:
   redundancy:
     title: Taktsignale in beiden Netzwerken zulassen

@@ -8,8 +8,8 @@ briefing:
     top bar shows “At risk”. Heartbeats use only internal and mixed networks. The floor behind the rack, where
     the heartbeat cable hangs, will be cleaned today. Electrical work follows.
   - >-
-    Task: Provide a second network path for heartbeats so that the cluster can handle today's failures
-    automatically. Then reserve the private network for the nodes, and make it their first choice.
+    Task: By 11:00 AM, heartbeats must have a second network path, so that the cluster can handle today's
+    failures automatically. The private network must be reserved for the nodes and be their first choice.
   - >-
     Tools: You need Cluster Administrator, the program that manages the cluster. To open it, select “NODE1” in
     the bar above the racks, and then double-click “Cluster Administrator” on the server's desktop. The

@@ -8,12 +8,12 @@ briefing:
     sind aber noch ausgeschaltet. Es genügt nicht, die Knoten einzuschalten. Eine Sicherung des
     Quorumdatenträgers gibt es nicht.
   - >-
-    Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb.
-    Ereignisanzeige und Dienste finden Sie auf jedem Knoten unter „Start“ > „Verwaltung“. Startparameter geben
-    Sie in den Eigenschaften eines Dienstes ein.
+    Aufgabe: Stellen Sie den Postfachzugriff und die volle Redundanz wieder her. Es darf keine Behelfslösung
+    zurückbleiben.
   - >-
     Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
-    ab Beginn des Levels erfasst.
+    ab Beginn des Levels erfasst. Ereignisanzeige und Dienste finden Sie auf jedem Knoten unter „Start“ >
+    „Verwaltung“. Startparameter geben Sie in den Eigenschaften eines Dienstes ein.
 objectives:
   mail:
     title: Postfachzugriff wiederherstellen

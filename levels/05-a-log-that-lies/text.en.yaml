@@ -8,12 +8,11 @@ briefing:
     nodes are still off. Turning on the nodes will not be enough to start the cluster. There is no backup of
     the quorum disk.
   - >-
-    Task: Restore mailbox access, and then make sure that the second node rejoins the cluster. On each
-    node, Event Viewer and Services are under “Start” > “Administrative Tools”. You can enter start parameters
-    in a service's properties.
+    Task: Restore mailbox access and full redundancy. Leave no temporary workaround in place.
   - >-
     Advice: Work quickly, because the 300 users on the early shift are already waiting. Downtime is counted
-    from the start of the level.
+    from the start of the level. On each node, Event Viewer and Services are under “Start” > “Administrative
+    Tools”. You can enter start parameters in a service's properties.
 objectives:
   mail:
     title: Restore mailbox access

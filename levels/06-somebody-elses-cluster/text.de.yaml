@@ -10,10 +10,10 @@ briefing:
     im Normalbetrieb unbemerkt. Bei einem Defekt kann jedoch jeder dieser Fehler zu einem langen Ausfall
     führen.
   - >-
-    Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler.
+    Aufgabe: Finden und beheben Sie alle sechs Fehler bis 16:00 Uhr. Danach fällt ein Knoten aus, und der
+    andere muss automatisch übernehmen.
   - >-
-    Hinweise: Am Nachmittag fällt ein Knoten aus. Bis dahin muss der andere Knoten für das Failover bereit
-    sein. Eine Gruppe kann nur auf einen Knoten wechseln, den alle ihre Ressourcen als möglichen Besitzer
+    Hinweise: Eine Gruppe kann nur auf einen Knoten wechseln, den alle ihre Ressourcen als möglichen Besitzer
     führen.
 information:
   - label: Freie Ausgänge

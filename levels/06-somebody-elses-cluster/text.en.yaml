@@ -9,10 +9,10 @@ briefing:
     However, the installation contains six cabling and configuration errors. These errors do not affect normal
     operation, but any one of them could cause a long outage if a component fails.
   - >-
-    Task: Inspect the cabling and the configuration, and fix all six errors.
+    Task: Find and fix all six errors by 4:00 PM. After that, one node will fail, and the other must take over
+    automatically.
   - >-
-    Advice: One node will fail this afternoon, and the other must be ready to take over. A group can move only
-    to a node that all of its resources list as a possible owner.
+    Advice: A group can move only to a node that all of its resources list as a possible owner.
 information:
   - label: Free outlets
     value: OUT5 and OUT6 on UPS-A

@@ -8,14 +8,15 @@ briefing:
     Exchange-Server für 800 Benutzer. NODE4 ist der passive Knoten. Heute fallen im Abstand von einigen
     Stunden zwei Knoten aus.
   - >-
-    Aufgabe: Konfigurieren Sie die Gruppen so, dass das Failover auf den passiven Knoten erfolgt. Sorgen Sie
-    nach dem ersten Ausfall dafür, dass wieder ein passiver Knoten bereitsteht.
+    Aufgabe: Ab 10:30 Uhr muss jeder virtuelle Server bei einem Failover direkt auf den passiven Knoten
+    wechseln. Stellen Sie nach dem ersten Ausfall bis 14:30 Uhr die volle Redundanz wieder her, sodass
+    dasselbe für den neuen passiven Knoten gilt.
   - >-
     Hinweise: In einem Cluster mit vier Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
     Clusterdienst berücksichtigt diese Einschränkung bei der Wahl des Zielknotens nicht. Überschreitet eine
     Gruppe ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
   - >-
-    Tools: Antiaffinität lässt sich in keinem Dialogfeld festlegen. Sie benötigen dafür `cluster.exe` an der
+    Hinweis: Antiaffinität lässt sich in keinem Dialogfeld festlegen. Sie benötigen dafür `cluster.exe` an der
     Eingabeaufforderung.
 information:
   - label: EVS1

@@ -7,8 +7,8 @@ briefing:
     Situation: It is 9:30 AM on Monday. A four-node active/passive cluster hosts three Exchange Virtual
     Servers for 800 users. NODE4 is the passive node. Two nodes will fail today, several hours apart.
   - >-
-    Task: Configure the groups to fail over to the passive node. Make sure that a passive node is available
-    again before the second failure.
+    Task: By 10:30 AM, each virtual server must be set to fail over directly to the passive node. After the
+    first failure, restore full redundancy by 2:30 PM, so that the same is true for the new passive node.
   - >-
     Advice: In a four-node cluster, each node can host only one Exchange Virtual Server. The Cluster service
     does not consider this limit when it selects a failover target. A group that exceeds its failover

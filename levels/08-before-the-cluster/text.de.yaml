@@ -9,11 +9,14 @@ briefing:
     sind als dynamische Datenträger eingerichtet. NODE2 gehört noch nicht zur Domäne. Außerdem ist Active
     Directory nicht für Exchange vorbereitet. NODE1 läuft, NODE2 ist ausgeschaltet.
   - >-
-    Aufgabe: Erstellen Sie den Cluster und stellen Sie noch heute Postfächer für 200 Benutzer bereit. Sie
-    sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup starten. Der
-    fertige Cluster muss einen Absturz des Clusterdienstes überstehen.
+    Aufgabe: Stellen Sie bis 17:00 Uhr Postfächer für 200 Benutzer auf einem Cluster mit zwei Knoten bereit,
+    wie unter „Namen und Adressen“ vorgegeben. Der fertige Cluster muss einen Absturz des Clusterdienstes ohne
+    Eingriff überstehen und danach voll redundant sein.
   - >-
-    Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
+    Hinweise: Sie sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup
+    starten.
+  - >-
+    Hinweis: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
     -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
 information:
   - label: Domäne

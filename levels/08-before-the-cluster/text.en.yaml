@@ -9,8 +9,11 @@ briefing:
     a domain member, and Active Directory has not been prepared for Exchange. NODE1 is running, and NODE2 is
     off.
   - >-
-    Task: Build the cluster and provide email for 200 users by the end of the day. To save time, check the
-    prerequisites before each installation step. The finished cluster must survive a Cluster service crash.
+    Task: By 5:00 PM, provide email for 200 users on a two-node cluster, as specified in “Names and
+    addresses”. The finished cluster must survive a Cluster service crash without your help, and be fully
+    redundant afterward.
+  - >-
+    Advice: To save time, check the prerequisites before each installation step.
   - >-
     Tools: You need Network Connections, Disk Management, Active Directory Users and Computers, Cluster
     Administrator, System in Control Panel, and Exchange Setup.

@@ -8,16 +8,16 @@ briefing:
     eingebaut und hat einen Netzwerkadapter sowie drei freie Steckplätze. Das Teileregal enthält mehr Server,
     Speichersysteme und Karten, als Sie benötigen.
   - >-
-    Aufgabe: Bauen Sie bis heute Abend einen Exchange-Cluster mit zwei Knoten für 200 Benutzer auf. Schließen
-    Sie das Speichersystem an einen parallelen SCSI-Bus an. Die beiden Server bilden die Busenden. Alternativ
-    können Sie das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden. Der fertige Cluster muss einen
-    Stromausfall an einem Knoten überstehen.
+    Aufgabe: Bauen Sie bis 17:00 Uhr gemäß „Namen und Adressen“ einen Exchange-Cluster mit zwei Knoten für 200
+    Benutzer auf. Für das Speichersystem kommt ein paralleler SCSI-Bus mit je einem Server an den Enden oder
+    iSCSI über den vorhandenen Switch infrage. Der fertige Cluster muss einen Stromausfall an einem Knoten
+    ohne Eingriff überstehen. Stellen Sie danach die Redundanz wieder her.
   - >-
     Hinweise: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Im Teileregal sehen Sie die
     Windows-Edition der Server und ob ein Teil für Cluster zertifiziert ist. Statten Sie beide Knoten
     identisch aus. Alle Komponenten befinden sich im Auslieferungszustand.
   - >-
-    Tools: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
+    Hinweis: Sie benötigen die Netzwerkverbindungen, die Datenträgerverwaltung, Active Directory-Benutzer und
     -Computer, die Clusterverwaltung, „System“ in der Systemsteuerung sowie Exchange-Setup.
 information:
   - label: Einbauplätze (Vorschlag)

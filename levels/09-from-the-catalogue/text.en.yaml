@@ -8,9 +8,10 @@ briefing:
     the rack. It has one network adapter and three empty slots. The parts shelf holds more servers, storage
     arrays, and cards than you need.
   - >-
-    Task: By this evening, build a two-node Exchange cluster for 200 users. Connect the storage array to a
-    parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the existing
-    switch. The finished cluster must survive a power failure on one node.
+    Task: By 5:00 PM, build a two-node Exchange cluster for 200 users, as specified in “Names and addresses”.
+    The storage array can use a parallel SCSI bus with one server at each end, or iSCSI through the existing
+    switch. The finished cluster must survive a power failure on one node without your help. Restore
+    redundancy afterward.
   - >-
     Advice: Use only parts that are suitable for a cluster. The parts shelf shows each server's Windows
     edition and whether a part is certified for clusters. Equip both nodes identically. All parts are set to

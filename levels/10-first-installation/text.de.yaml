@@ -8,14 +8,15 @@ briefing:
     Betriebssystem. NODE2 war zuvor zwei Jahre eingelagert. Ihnen stehen CDs mit vier Editionen von Windows
     Server 2003 zur Verfügung. Das Speichersystem ist ausgeschaltet.
   - >-
-    Aufgabe: Installieren Sie eine geeignete Windows-Edition und erstellen Sie den Cluster. Noch heute müssen
-    Postfächer für 150 Benutzer verfügbar sein.
+    Aufgabe: Stellen Sie bis 17:30 Uhr Postfächer für 150 Benutzer auf einem Cluster mit zwei Knoten und einer
+    geeigneten Windows-Edition bereit, wie unter „Namen und Adressen“ vorgegeben. Der fertige Cluster muss
+    einen Knotenausfall ohne Eingriff überstehen. Stellen Sie danach die Redundanz wieder her.
   - >-
     Hinweise: Greifen zwei Server ohne Clusterdienst auf denselben Datenträger zu, kann einer die Daten des
     anderen überschreiben. Konfigurieren Sie zuerst die Netzwerke. Richten Sie dann die Datenträger ein,
     während nur ein Server läuft. Erstellen Sie den Cluster, bevor Sie den zweiten Server wieder einschalten.
   - >-
-    Tools: Sie benötigen Windows-Setup, die Netzwerkverbindungen, die Eingabeaufforderung, „System“ in der
+    Hinweis: Sie benötigen Windows-Setup, die Netzwerkverbindungen, die Eingabeaufforderung, „System“ in der
     Systemsteuerung, die Datenträgerverwaltung, Active Directory-Benutzer und -Computer, die
     Clusterverwaltung, „Software“ in der Systemsteuerung sowie Exchange-Setup.
 information:

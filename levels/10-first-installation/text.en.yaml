@@ -8,8 +8,9 @@ briefing:
     spent two years in a warehouse. You have CDs for four editions of Windows Server 2003. The storage array
     is off.
   - >-
-    Task: Install a suitable edition of Windows and build the cluster. Mailboxes for 150 users must be
-    available by this evening.
+    Task: By 5:30 PM, provide mailboxes for 150 users on a two-node cluster with a suitable edition of
+    Windows, as specified in “Names and addresses”. The finished cluster must survive a node failure without
+    your help. Restore redundancy afterward.
   - >-
     Advice: Servers that share a disk without the Cluster service can overwrite each other's data. Configure
     the networks first, and then prepare the disks with only one server running. Create the cluster before you

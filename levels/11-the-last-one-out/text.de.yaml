@@ -8,15 +8,19 @@ briefing:
     Möglicherweise hat EVS3 aber noch Rollen, auf die andere Server angewiesen sind. Der zugehörige Knoten
     NODE3 wird heute Nachmittag an eine andere Abteilung übergeben.
   - >-
-    Aufgabe: Entfernen Sie EVS3, löschen Sie erst danach seine Gruppe und deinstallieren Sie Exchange auf
-    NODE3. Entfernen Sie anschließend den Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten.
-    Solange EVS3 in Active Directory eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
+    Aufgabe: Weder EVS3 noch seine Gruppe dürfen im Cluster oder in Active Directory zurückbleiben. Bei der
+    Übergabe darf NODE3 kein Exchange mehr enthalten und nicht mehr zum Cluster gehören. Schon 40 Minuten nach
+    der Deinstallation von Exchange kann ein anderer Knoten ausfallen. Bis dahin müssen die Arbeiten
+    abgeschlossen sein, und das Failover muss automatisch erfolgen.
   - >-
-    Hinweise: Die Hardware ist alt und könnte ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne
-    Exchange als Failoverziel gewählt werden. „Überwachung und Status“ meldet EVS2 und EVS3 als kritisch, weil
-    dort auf jedem Server ein MTA erwartet wird. Nur EVS1 hat einen, Sie können die Meldung also ignorieren.
+    Hinweise: Entfernen Sie EVS3 und löschen Sie erst danach seine Gruppe. Es genügt nicht, EVS3 offline zu
+    schalten, denn solange er in Active Directory eingetragen ist, senden andere Server Nachrichten an ihn.
+    Deinstallieren Sie dann Exchange und entfernen Sie den Knoten. Solange NODE3 zum Cluster gehört, kann er
+    auch ohne Exchange als Failoverziel gewählt werden. „Überwachung und Status“ meldet EVS2 und EVS3 als
+    kritisch, weil dort auf jedem Server ein MTA erwartet wird. Nur EVS1 hat einen, Sie können die Meldung
+    also ignorieren.
   - >-
-    Tools: Sie benötigen den Exchange-System-Manager, die Clusterverwaltung und Exchange-Setup.
+    Hinweis: Sie benötigen den Exchange-System-Manager, die Clusterverwaltung und Exchange-Setup.
 information:
   - label: EVS1
     value: 300 Benutzer, auf NODE1, enthält den MTA des Clusters

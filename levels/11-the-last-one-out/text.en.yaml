@@ -8,13 +8,15 @@ briefing:
     might still hold roles that the other servers depend on. NODE3, which hosts EVS3, will be transferred to
     another department this afternoon.
   - >-
-    Task: Remove EVS3, and only then delete its group. Next, uninstall Exchange from NODE3 and evict the node.
-    Taking EVS3 offline is not enough. As long as EVS3 is listed in Active Directory, other servers continue
-    to route messages to EVS3.
+    Task: Neither EVS3 nor its group may remain in the cluster or in Active Directory. Hand over NODE3 without
+    Exchange and evicted from the cluster. Another node might fail as early as 40 minutes after Exchange is
+    removed. Your work must be complete by then, and failover must be automatic.
   - >-
-    Advice: The hardware is aging and could fail. Until you evict NODE3, the cluster can select it as a
-    failover target even if Exchange is no longer installed there. “Monitoring and Status” reports EVS2 and
-    EVS3 as critical, because it expects an MTA on every server. Only EVS1 has one, so you can ignore that.
+    Advice: Remove EVS3, and only then delete its group. Taking EVS3 offline is not enough, because other
+    servers route messages to it as long as it is listed in Active Directory. Next, uninstall Exchange and
+    evict the node. Until you evict NODE3, the cluster can select it as a failover target even if Exchange is
+    no longer installed there. “Monitoring and Status” reports EVS2 and EVS3 as critical, because it expects
+    an MTA on every server. Only EVS1 has one, so you can ignore that.
   - >-
     Tools: You need Exchange System Manager, Cluster Administrator, and Exchange Setup.
 information:

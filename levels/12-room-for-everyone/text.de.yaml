@@ -19,7 +19,7 @@ briefing:
     Hinweise: Der Postfachspeicher benötigt eine neue Speichergruppe. Der leere Datenträger U ist für die
     Protokolle vorgesehen.
   - >-
-    Tools: Sie benötigen den Exchange-System-Manager. Sie finden ihn auf jedem Knoten im Startmenü.
+    Hinweis: Sie benötigen den Exchange-System-Manager. Sie finden ihn auf jedem Knoten im Startmenü.
 information:
   - label: EVS1
     value: 320 Postfächer, auf NODE1, Datenträger S

@@ -10,14 +10,16 @@ briefing:
     Quorumdatenträger macht ungewöhnliche Geräusche. Beim Ausfall dieses Datenträgers würde der Clusterdienst
     auf allen drei Knoten beendet.
   - >-
-    Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt, und entfernen Sie
-    den fehlerhaften Datenträger aus dem Cluster. Halten Sie Unterbrechungen so kurz wie möglich.
+    Aufgabe: Ab 9:00 Uhr muss das Quorum ohne gemeinsamen Datenträger auskommen, und der fehlerhafte
+    Datenträger darf nicht mehr zum Cluster gehören. Später ziehen Handwerker die Leitung zwischen den
+    Gebäuden ab. Danach müssen wieder alle drei Knoten im Cluster laufen. Am frühen Nachmittag fallen beide
+    Knoten im Hauptgebäude dauerhaft aus, und das Nebengebäude muss die Postfächer allein bereitstellen.
+    Halten Sie jede Unterbrechung so kurz wie möglich.
   - >-
-    Hinweise: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später ziehen
-    Handwerker die Leitung zwischen den Gebäuden ab, und Sie müssen sie wieder anschließen. Am frühen
-    Nachmittag fallen beide Knoten im Hauptgebäude nacheinander dauerhaft aus.
+    Hinweise: Stellen Sie das Quorummodell um, bevor der Quorumdatenträger ausfällt. Die Leitung müssen Sie
+    selbst wieder anschließen.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung und die Eingabeaufforderung.
+    Hinweis: Sie benötigen die Clusterverwaltung und die Eingabeaufforderung.
 information:
   - label: Hauptgebäude
     value: 'Rack A: NODE1, NODE2 und Domänencontroller'

@@ -9,12 +9,13 @@ briefing:
     link between the buildings. Storage traffic uses separate cables. The quorum disk is making unusual
     noises. If this disk fails, the Cluster service will stop on all three nodes.
   - >-
-    Task: Switch to a quorum model that does not depend on a shared disk, and remove the failing disk from the
-    cluster. Keep any outages as short as possible.
+    Task: By 9:00 AM, the quorum must no longer depend on a shared disk, and the failing disk must be out of
+    the cluster. Later, construction workers will unplug the link between the buildings, and you must return
+    all three nodes to the cluster. In the early afternoon, both nodes in the main building will fail
+    permanently, and the annex must provide email alone. Keep every outage as short as possible.
   - >-
-    Advice: Change the quorum model before the quorum disk fails. Later, construction workers will unplug the
-    link between the buildings, and you will have to reconnect it. In the early afternoon, both nodes in the
-    main building will fail permanently, one after the other.
+    Advice: Change the quorum model before the quorum disk fails. You will have to reconnect the link
+    yourself.
   - >-
     Tools: You need Cluster Administrator and a command prompt.
 information:

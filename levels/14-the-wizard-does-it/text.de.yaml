@@ -8,11 +8,10 @@ briefing:
     lokalem Quorum eingerichtet. Inzwischen arbeiten 200 Benutzer produktiv mit EVS1. NODE2 ist verkabelt und
     läuft, gehört aber noch nicht zum Cluster.
   - >-
-    Aufgabe: Fügen Sie NODE2 zum Cluster hinzu und bereiten Sie den Knoten für das Failover vor.
+    Aufgabe: Bis 15:00 Uhr muss NODE2 zum Cluster gehören und EVS1 automatisch übernehmen können. Kurz danach
+    fällt der aktive Knoten aus.
   - >-
-    Hinweise: Kurz nach 15:00 Uhr fällt der aktive Knoten aus.
-  - >-
-    Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
+    Hinweis: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 objectives:
   two:
     title: NODE2 zum Cluster hinzufügen

@@ -8,9 +8,8 @@ briefing:
     evaluate Exchange. EVS1 now serves 200 users in production. NODE2 is cabled and running but is not a
     cluster member.
   - >-
-    Task: Add NODE2 to the cluster, and prepare it for failover.
-  - >-
-    Advice: The active node will fail soon after 3:00 PM.
+    Task: By 3:00 PM, NODE2 must be a cluster member that can take over EVS1 automatically. The active node
+    will fail soon after that.
   - >-
     Tools: You need Cluster Administrator and Exchange Setup.
 objectives:

@@ -11,13 +11,12 @@ briefing:
     noch getestet.
   - >-
     Aufgabe: Konfigurieren Sie einen Failoverring: von NODE1 zu NODE2, von NODE2 zu NODE3, von NODE3 zu NODE4
-    und von NODE4 zu NODE1. Ist der nächste Knoten ausgefallen, muss die Gruppe dem Ring weiter folgen.
+    und von NODE4 zu NODE1. Ist der nächste Knoten ausgefallen, muss die Gruppe dem Ring weiter folgen. Heute
+    fallen drei Knoten aus, der erste frühestens um 10:00 Uhr, die anderen im Abstand von etwa zwei Stunden.
+    Jedes Failover muss automatisch erfolgen. Reparieren Sie den betroffenen Knoten jeweils vor dem nächsten
+    Ausfall.
   - >-
-    Hinweise: Bei jedem Knotenausfall muss die betroffene Gruppe automatisch auf den vorgesehenen Knoten
-    wechseln. Heute fallen im Abstand von einigen Stunden drei Knoten aus. Reparieren Sie den betroffenen
-    Knoten jeweils vor dem nächsten Ausfall.
-  - >-
-    Tools: Sie benötigen die Clusterverwaltung.
+    Hinweis: Sie benötigen die Clusterverwaltung.
 objectives:
   ring:
     title: Failoverring für alle vier Gruppen konfigurieren

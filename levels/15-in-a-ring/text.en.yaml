@@ -9,10 +9,9 @@ briefing:
     but did not finish or test it.
   - >-
     Task: Configure the groups to fail over in a ring: from NODE1 to NODE2, from NODE2 to NODE3, from NODE3 to
-    NODE4, and from NODE4 to NODE1. If the next node is down, the group must continue around the ring.
-  - >-
-    Advice: When a node fails, its group must fail over to the designated node automatically. Three nodes will
-    fail today, several hours apart. Repair each failed node before the next one fails.
+    NODE4, and from NODE4 to NODE1. If the next node is down, the group must continue around the ring. Three
+    nodes will fail today, the first as early as 10:00 AM and the others about two hours apart. Each failover
+    must be automatic. Repair each failed node before the next one fails.
   - >-
     Tools: You need Cluster Administrator.
 objectives:

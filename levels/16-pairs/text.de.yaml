@@ -10,12 +10,15 @@ briefing:
     Dennoch sind bei jedem Datenträger alle Knoten als mögliche Besitzer eingetragen. Beim Failover kann eine
     Gruppe daher auf einen Knoten wechseln, der keinen Zugriff auf ihre Daten hat. In der oberen Leiste wird
     dieses Risiko als fehlender Speicherpfad angezeigt.
-  - "Aufgabe: Beschränken Sie jede Gruppe auf das Knotenpaar, das auf ihre Datenträger zugreifen kann."
   - >-
-    Hinweise: Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her. Zuerst fällt ein Knoten
-    des ersten Paars aus, dann einer des zweiten Paars. Zuletzt fällt der andere Knoten des ersten Paars aus.
+    Aufgabe: Beschränken Sie bis 10:00 Uhr jede Gruppe auf das Knotenpaar, das auf ihre Datenträger zugreifen
+    kann. Danach fallen im Abstand von etwa zwei Stunden drei Knoten aus. Jedes Failover muss automatisch
+    erfolgen. Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung.
+    Hinweise: Zuerst fällt ein Knoten des ersten Paars aus, dann einer des zweiten Paars. Zuletzt fällt der
+    andere Knoten des ersten Paars aus.
+  - >-
+    Hinweis: Sie benötigen die Clusterverwaltung.
 information:
   - label: Erstes Paar
     value: 'NODE1 und NODE2: EVS1 (300 Benutzer, Disk S), MSDTC (Disk T)'

@@ -9,10 +9,13 @@ briefing:
     NODE3 and NODE4 can access only ARRAY2. However, every node is a possible owner of every disk. As a
     result, a group can fail over to a node that cannot access the group's data. The top bar reports this risk
     as a missing storage path.
-  - "Task: Restrict each group to the pair of nodes that can access its disks."
   - >-
-    Advice: Repair each failed node before the next node fails. One node in the first pair will fail, followed
-    by one in the second pair. Finally, the other node in the first pair will fail.
+    Task: By 10:00 AM, restrict each group to the pair of nodes that can access its disks. After that, three
+    nodes will fail, about two hours apart. Each failover must be automatic, and you must restore redundancy
+    before the next failure.
+  - >-
+    Advice: One node in the first pair will fail, followed by one in the second pair. Finally, the other node
+    in the first pair will fail.
   - >-
     Tools: You need Cluster Administrator.
 information:

@@ -11,12 +11,11 @@ briefing:
   - >-
     Aufgabe: Schaffen Sie genügend Kapazität für ein Failover, und sorgen Sie dafür, dass jeder der beiden
     virtuellen Server direkt auf einen passiven Knoten wechselt. NODE3 ist eingebaut und verkabelt, gehört
-    aber noch nicht zum Cluster. Auch Exchange ist dort noch nicht installiert.
+    aber noch nicht zum Cluster. Auch Exchange ist dort noch nicht installiert. Nach 10:30 Uhr fällt ein
+    Knoten aus, nach 12:30 Uhr ein weiterer. Vor jedem Ausfall muss der Cluster voll redundant sein und einen
+    passiven Knoten für beide virtuellen Server haben.
   - >-
-    Hinweise: Am Vormittag fällt NODE1 aus, gegen Mittag der Knoten, auf dem EVS2 läuft. Vor jedem Ausfall
-    muss ein passiver Knoten bereitstehen.
-  - >-
-    Tools: Sie benötigen die Clusterverwaltung, Exchange-Setup und die Eingabeaufforderung.
+    Hinweis: Sie benötigen die Clusterverwaltung, Exchange-Setup und die Eingabeaufforderung.
 information:
   - label: EVS1
     value: 300 Benutzer, drei Speichergruppen, auf NODE1

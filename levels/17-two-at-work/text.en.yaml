@@ -11,10 +11,8 @@ briefing:
   - >-
     Task: Provide enough capacity for either virtual server to fail over, and make sure that each one fails
     over directly to a passive node. NODE3 is racked and cabled, but it has not joined the cluster and does
-    not have Exchange installed.
-  - >-
-    Advice: NODE1 will fail this morning, and the node that hosts EVS2 will fail around lunchtime. A passive
-    node must be available before each failure.
+    not have Exchange installed. One node will fail after 10:30 AM and another after 12:30 PM. Before each
+    failure, the cluster must be fully redundant, with a passive node for both virtual servers.
   - >-
     Tools: You need Cluster Administrator, Exchange Setup, and a command prompt.
 information:

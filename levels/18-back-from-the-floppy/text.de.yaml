@@ -6,15 +6,15 @@ briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. Der Cluster MAILCLUS ist vollständig redundant verkabelt, die Knoten
     wurden jedoch noch nie gesichert. Der Systemdatenträger des aktiven Knotens macht Klickgeräusche. Der
-    Datenträger wird heute Vormittag ausfallen.
+    Datenträger wird heute Vormittag ausfallen, frühestens um 9:15 Uhr.
   - >-
-    Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen ASR-Sicherungssatz (automatische
-    Systemwiederherstellung). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie nach
-    dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her. Wenn dieser dem
-    Cluster wieder beitritt, muss EVS1 auf dem anderen Knoten bleiben. Danach muss das Failback zugelassen
-    sein.
+    Aufgabe: Vor dem Ausfall benötigt jeder Knoten einen ASR-Sicherungssatz (automatische
+    Systemwiederherstellung), der aus einem Band und der zugehörigen Diskette besteht. Stellen Sie den
+    ausgefallenen Knoten aus seiner Sicherung wieder her, sodass der Cluster wieder voll redundant ist. Wenn
+    der Knoten dem Cluster wieder beitritt, muss EVS1 auf dem anderen Knoten bleiben. Danach muss das Failback
+    zugelassen sein.
   - >-
-    Tools: Sie benötigen das Programm „Sicherung“ und die Clusterverwaltung.
+    Hinweis: Sie benötigen das Programm „Sicherung“ und die Clusterverwaltung.
 information:
   - label: Sicherung
     value: Start > Alle Programme > Zubehör > Systemprogramme > Sicherung (auf jedem Knoten)

@@ -6,12 +6,12 @@ briefing:
   - >-
     Situation: It is 8:00 AM on Tuesday. The MAILCLUS cluster has fully redundant cabling, but neither node
     has ever been backed up. The system disk in the active node is making clicking noises. The disk will fail
-    this morning.
+    this morning, as early as 9:15 AM.
   - >-
-    Task: Before the disk fails, create an Automated System Recovery (ASR) backup set for each node. Each set
-    consists of a tape and a matching floppy disk. After EVS1 fails over, replace the failed disk and restore
-    the node. EVS1 must stay on the surviving node when the restored node rejoins the cluster. After that,
-    leave failback enabled.
+    Task: Before the disk fails, each node needs an Automated System Recovery (ASR) backup set, which consists
+    of a tape and a matching floppy disk. After the failure, restore the node from its backup, so that the
+    cluster is fully redundant again. EVS1 must stay on the surviving node when the restored node rejoins the
+    cluster. After that, leave failback enabled.
   - >-
     Tools: You need the Backup utility and Cluster Administrator.
 information:

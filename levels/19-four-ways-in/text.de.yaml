@@ -9,15 +9,16 @@ briefing:
     seit gestern keine externen E-Mails eingegangen.
   - >-
     Aufgabe: Sorgen Sie dafür, dass EVS1 über alle Protokolle erreichbar ist. Da einer der Server
-    unzuverlässig ist, müssen die Protokolle auch nach einem Failover funktionieren. Das gilt ebenso für
-    Outlook Web Access mit seinen 60 Benutzern. Für diesen Zugang ist seit gestern SSL erforderlich. Der
-    Bereich „Clientzugriff“ zeigt für jeden Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
+    unzuverlässig ist, müssen die Protokolle auch nach einem Failover funktionieren, das schon Minuten nach
+    der Entstörung eintreten kann. Das gilt ebenso für Outlook Web Access mit seinen 60 Benutzern. Für diesen
+    Zugang ist seit gestern SSL erforderlich.
   - >-
-    Hinweise: Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails eingehen,
-    wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird ein Ausfall
-    schwächer gewichtet, weil sie die lokale Kopie ihres Postfachs weiterhin lesen können.
+    Hinweise: Der Bereich „Clientzugriff“ zeigt für jeden Clienttyp, wie viele Benutzer auf ihr Postfach
+    zugreifen können. Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails
+    eingehen, wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird
+    ein Ausfall schwächer gewichtet, weil sie die lokale Kopie ihres Postfachs weiterhin lesen können.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung, die Konsole „Dienste“ und den IIS-Manager.
+    Hinweis: Sie benötigen die Clusterverwaltung, die Konsole „Dienste“ und den IIS-Manager.
 information:
   - label: Benutzer
     value: 120 Outlook, 90 Outlook im Cachemodus, 60 Outlook Web Access, 30 POP3

@@ -9,13 +9,13 @@ briefing:
     yesterday.
   - >-
     Task: Make all protocols available. Because one of the servers is unreliable, every protocol must also
-    work after a failover. This requirement includes Outlook Web Access, which has 60 users. Yesterday,
-    Outlook Web Access was configured to require SSL. The Client access panel shows how many users of each
-    client type can access their mailboxes.
+    work after a failover, which can come minutes after you restore service. This requirement includes Outlook
+    Web Access, which has 60 users. Yesterday, Outlook Web Access was configured to require SSL.
   - >-
-    Advice: Minimize email delivery delays. While inbound email is delayed, a small amount of downtime is
-    counted for every user. Downtime is counted at a reduced rate for users in cached mode, because they can
-    still read a local copy of their mailbox.
+    Advice: The Client access panel shows how many users of each client type can access their mailboxes.
+    Minimize email delivery delays. While inbound email is delayed, a small amount of downtime is counted for
+    every user. Downtime is counted at a reduced rate for users in cached mode, because they can still read a
+    local copy of their mailbox.
   - >-
     Tools: You need Cluster Administrator, the Services console, and IIS Manager.
 information:

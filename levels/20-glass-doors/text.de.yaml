@@ -9,13 +9,14 @@ briefing:
     dieser Adresse ist aber noch kein Server erreichbar.
   - >-
     Aufgabe: Erstellen Sie einen Netzwerklastenausgleich-Cluster (NLB-Cluster) mit den Hosts WEB1 und WEB2.
-    Der Cluster soll nur HTTP- und HTTPS-Verbindungen verteilen.
+    Der Cluster soll nur HTTP- und HTTPS-Verbindungen verteilen. Wenn ein Host ausfällt, muss Outlook Web
+    Access ohne Eingriff verfügbar bleiben.
   - >-
     Hinweise: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Die beiden Front-End-Server leiten
     Anforderungen an EVS1 weiter und enthalten selbst keine Postfächer. Verlassen Sie sich nicht allein auf
     WEB1. Auf diesem älteren Server kam es bereits zu einem Systemstillstand.
   - >-
-    Tools: Sie benötigen die Netzwerkverbindungen und den Netzwerklastenausgleich-Manager.
+    Hinweis: Sie benötigen die Netzwerkverbindungen und den Netzwerklastenausgleich-Manager.
 information:
   - label: NLB-Adapter
     value: NIC1 auf jedem Host

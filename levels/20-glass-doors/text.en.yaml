@@ -9,7 +9,7 @@ briefing:
     that address yet.
   - >-
     Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. Load-balance only
-    HTTP and HTTPS traffic.
+    HTTP and HTTPS traffic. Outlook Web Access must stay available without your help when one host fails.
   - >-
     Advice: Do not use a server cluster for WEB1 and WEB2. These front-end servers forward requests to EVS1
     and do not store mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in the

@@ -10,16 +10,15 @@ briefing:
     NODE1 laufen EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL auf
     NODE4.
   - >-
-    Aufgabe: Konfigurieren Sie die drei Gruppen auf NODE1 so, dass sie bei einem Failover auf drei
-    verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein. Dieser Ausfall könnte den Knoten
-    betreffen, der EVS1 übernimmt.
+    Aufgabe: Ab 10:00 Uhr müssen die drei Gruppen auf NODE1 bei einem Failover auf drei verschiedene Knoten
+    wechseln. Fällt NODE1 aus, muss der Cluster ohne ihn auskommen, mit höchstens zwei der sechs
+    Anwendungsgruppen pro Knoten. Als Nächstes könnte der Knoten ausfallen, der EVS1 übernimmt. Auch dann
+    müssen alle sechs Gruppen laufen, höchstens drei pro Knoten.
   - >-
-    Hinweise: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen.
-    Sorgen Sie dafür, dass nach einem zweiten Ausfall pro Knoten höchstens drei Gruppen laufen. Cluster Group
-    und Disk Group 3 führen keine Anwendung aus und zählen nicht mit. In diesem Cluster kann jeder Knoten nur
-    einen virtuellen Exchange-Server ausführen.
+    Hinweise: Cluster Group und Disk Group 3 führen keine Anwendung aus und zählen nicht mit. In diesem
+    Cluster kann jeder Knoten nur einen virtuellen Exchange-Server ausführen.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung.
+    Hinweis: Sie benötigen die Clusterverwaltung.
 information:
   - label: NODE1
     value: EVS1 (300 Benutzer), STOCK (Lager), ORDERS (Bestellungen)

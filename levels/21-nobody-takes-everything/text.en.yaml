@@ -9,12 +9,12 @@ briefing:
     or three in an emergency, but the failover settings still do not reflect these limits. NODE1 hosts EVS1
     (300 users), STOCK, and ORDERS. NODE2 hosts EVS2, NODE3 hosts TILLS, and NODE4 hosts PAYROLL.
   - >-
-    Task: Configure the three groups on NODE1 to fail over to three different nodes. Plan for a second
-    failure as well, because the node that takes over EVS1 might be the next to fail.
+    Task: By 10:00 AM, the three groups on NODE1 must be set to fail over to three different nodes. If NODE1
+    fails, the cluster must run without it, with at most two of the six application groups per node. The node
+    that takes over EVS1 might fail next. All six groups must then keep running, with at most three per node.
   - >-
-    Advice: If NODE1 fails, the cluster must run without it for the rest of the day. Make sure that each
-    remaining node hosts at most three groups after a second failure. The Cluster Group and Disk Group 3 run
-    no application and do not count. In this cluster, each node can run only one Exchange Virtual Server.
+    Advice: The Cluster Group and Disk Group 3 run no application and do not count. In this cluster, each node
+    can run only one Exchange Virtual Server.
   - >-
     Tools: You need Cluster Administrator.
 information:

@@ -8,15 +8,12 @@ briefing:
     kleine Dienste. NODE3 und NODE4 wurden letzten Monat hinzugefügt und sind bisher ungenutzt. Alle
     Einstellungen stammen noch aus der Zeit vor der Erweiterung.
   - >-
-    Aufgabe: Konfigurieren Sie den Cluster so, dass er das Failoverziel für jede Gruppe zufällig wählt. Die
-    Dienste können auf jedem Knoten laufen. Es wäre zu aufwendig, für jeden Dienst eine eigene Besitzerliste
-    zu pflegen.
+    Aufgabe: Ab 11:00 Uhr muss jede der sechs Gruppen auf allen vier Knoten laufen können und ihr Failoverziel
+    zufällig erhalten, denn eigene Besitzerlisten wären zu aufwendig. Rechnen Sie damit, dass die älteren
+    Server NODE1 und NODE2 danach ausfallen und nicht repariert werden. Alle sechs Gruppen müssen
+    weiterlaufen, nach dem ersten Ausfall auf mindestens zwei Knoten verteilt.
   - >-
-    Hinweise: Jede Gruppe muss auf allen vier Knoten laufen können. Nach einem Failover müssen die Gruppen auf
-    mindestens zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen
-    Sie damit, dass beide bis zum Abend ausfallen und nicht repariert werden.
-  - >-
-    Tools: Sie benötigen die Clusterverwaltung.
+    Hinweis: Sie benötigen die Clusterverwaltung.
 information:
   - label: Gruppen auf NODE1
     value: >-

@@ -8,12 +8,10 @@ briefing:
     services. NODE3 and NODE4 joined the cluster last month and are still idle. The failover settings have not
     been updated since the two nodes were added.
   - >-
-    Task: Configure the cluster to select a random failover target for each group. The services can run on any
-    node. Maintaining a separate owner list for each service would be impractical.
-  - >-
-    Advice: Every group must be able to run on all four nodes. After a failover, the groups must be
-    distributed across at least two nodes. NODE1 and NODE2 are aging servers from the same batch. Assume that
-    both servers will fail by this evening and will not be repaired.
+    Task: By 11:00 AM, each of the six groups must be able to run on all four nodes and fail over to a random
+    target, because separate owner lists would be impractical. Assume that the aging NODE1 and NODE2 will both
+    fail after that and will not be repaired. All six groups must keep running, on at least two nodes after
+    the first failure.
   - >-
     Tools: You need Cluster Administrator.
 information:

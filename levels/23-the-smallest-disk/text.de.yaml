@@ -9,13 +9,12 @@ briefing:
     ein Knoten auf die gemeinsamen Datenträger zugreift. Angeschlossen sind das neue Speichersystem ARRAY1 und
     das frühere Testsystem ARRAY2. ARRAY2 ist schon zweimal ausgefallen und wird nicht mehr gewartet.
   - >-
-    Aufgabe: Erstellen Sie den Cluster und installieren Sie Exchange auf beiden Knoten. EVS1 muss noch heute
-    für 150 Benutzer verfügbar sein.
+    Aufgabe: Bis 17:00 Uhr muss EVS1 für 150 Benutzer in einem Cluster mit zwei Knoten laufen, dessen Quorum
+    auf zuverlässigem gemeinsamem Speicher liegt. ARRAY2 fällt nach der Inbetriebnahme von EVS1 aus, später
+    auch der aktive Knoten. Keiner der beiden Ausfälle darf den Betrieb länger unterbrechen, als ein Failover
+    dauert.
   - >-
-    Hinweise: ARRAY2 fällt nach der Inbetriebnahme von EVS1 aus, später auch der aktive Knoten. Keiner der
-    beiden Ausfälle soll den Betrieb länger unterbrechen, als ein Failover dauert.
-  - >-
-    Tools: Sie benötigen die Clusterverwaltung und Exchange-Setup.
+    Hinweis: Sie benötigen die Clusterverwaltung und Exchange-Setup.
 information:
   - label: ARRAY1
     value: Datenträger S (100 GB, für Exchange), Datenträger Q (2 GB)

@@ -9,11 +9,9 @@ briefing:
     before you create the cluster. Two storage arrays are connected. ARRAY1 is new. ARRAY2 is a former test
     system that has failed twice and is no longer maintained.
   - >-
-    Task: Create the cluster and install Exchange on both nodes. EVS1 must be online for 150 users by the end
-    of the day.
-  - >-
-    Advice: ARRAY2 will fail after EVS1 comes online, and the active node will fail later. Neither failure
-    should interrupt service for longer than a failover takes.
+    Task: By 5:00 PM, EVS1 must be online for 150 users in a two-node cluster whose quorum is on reliable
+    shared storage. ARRAY2 will fail after EVS1 comes online, and the active node will fail later. Neither
+    failure may interrupt service for longer than a failover takes.
   - >-
     Tools: You need Cluster Administrator and Exchange Setup.
 information:

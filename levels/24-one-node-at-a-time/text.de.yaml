@@ -8,16 +8,17 @@ briefing:
     NODE2 betrieben. EVS1 befindet sich auf NODE1 und wird von 300 Benutzern rund um die Uhr verwendet.
     Zulässig ist daher nur eine kurze Unterbrechung.
   - >-
-    Aufgabe: Aktualisieren Sie den Cluster auf Exchange Server 2003. Die Programmdateien aktualisieren Sie mit
-    Exchange-Setup. Der Vorgang dauert pro Knoten etwa 15 Minuten. Den virtuellen Exchange-Server
-    aktualisieren Sie in der Clusterverwaltung. Dieser Schritt dauert nur einen Moment, EVS1 muss dafür aber
-    offline sein.
+    Aufgabe: Aktualisieren Sie beide Knoten und EVS1 auf Exchange Server 2003. Schon 70 Minuten nach der
+    Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Bis dahin muss der Cluster wieder voll
+    redundant sein.
   - >-
-    Hinweise: Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In dieser Zeit
-    ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen. Schon
-    70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
+    Hinweise: Exchange-Setup aktualisiert die Programmdateien in etwa 15 Minuten pro Knoten. Den virtuellen
+    Exchange-Server aktualisieren Sie in der Clusterverwaltung. Das dauert nur einen Moment, EVS1 muss dafür
+    aber offline sein. Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In
+    dieser Zeit ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben
+    müssen.
   - >-
-    Tools: Sie benötigen Exchange-Setup und die Clusterverwaltung.
+    Hinweis: Sie benötigen Exchange-Setup und die Clusterverwaltung.
 information:
   - label: Zielknoten für EVS1
     value: Beliebig

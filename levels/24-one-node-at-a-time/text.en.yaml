@@ -6,13 +6,13 @@ briefing:
     Situation: It is 8:00 AM on Saturday. The hospital's cluster runs Exchange 2000 on NODE1 and NODE2. EVS1
     runs on NODE1. The 300 users need access around the clock, so only one brief outage is acceptable.
   - >-
-    Task: Upgrade the cluster to Exchange Server 2003. To upgrade the program files, run Exchange Setup. Setup
-    takes about 15 minutes per node. To upgrade the Exchange Virtual Server, use Cluster Administrator. This
-    step takes only a moment, but EVS1 must be offline.
+    Task: Upgrade both nodes and EVS1 to Exchange Server 2003. The active node might fail as early as 70
+    minutes after you upgrade the first node. The cluster must be fully redundant again by then.
   - >-
-    Advice: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail over
-    during this time, because a virtual server's version must match that of its node. The active node might
-    fail as early as 70 minutes after you upgrade the first node.
+    Advice: Exchange Setup upgrades the program files in about 15 minutes per node. Upgrading the Exchange
+    Virtual Server in Cluster Administrator takes only a moment, but EVS1 must be offline. Minimize the time
+    during which the nodes run different Exchange versions. EVS1 cannot fail over during this time, because a
+    virtual server's version must match that of its node.
   - >-
     Tools: You need Exchange Setup and Cluster Administrator.
 information:

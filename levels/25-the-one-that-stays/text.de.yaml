@@ -8,15 +8,17 @@ briefing:
     zurückgeben. Dieser Knoten stellt derzeit 120 Postfächer bereit. Außerdem meldet das Speichersystem seit
     Wochen Fehler auf dem Quorumdatenträger (Datenträger 1). Für einen Ersatz fehlt das Budget.
   - >-
-    Aufgabe: Entfernen Sie NODE2 aus dem Cluster und betreiben Sie NODE1 als Einzelknotencluster. Stellen Sie
-    auf ein lokales Quorum um, das auf dem Systemdatenträger gespeichert wird. Entfernen Sie den fehlerhaften
-    Datenträger aus dem Cluster.
+    Aufgabe: NODE1 muss EVS1 als Einzelknotencluster mit lokalem Quorum betreiben. Weder NODE2 noch der
+    fehlerhafte Datenträger dürfen im Cluster bleiben. Der Datenträger kann schon eine Stunde nach dem
+    Entfernen von NODE2 ausfallen. Halten Sie für den Rest des Tages jede Unterbrechung kurz und beheben Sie
+    alle Störungen an NODE1.
   - >-
     Hinweise: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
-    eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Wenn eine ausgefallene
-    Komponente nicht automatisch neu gestartet wird, müssen Sie manuell eingreifen.
+    eigenständigen Server umwandeln lässt. Ein lokales Quorum wird auf dem Systemdatenträger gespeichert. Ein
+    Failover ist künftig nicht mehr möglich. Wenn eine ausgefallene Komponente nicht automatisch neu gestartet
+    wird, müssen Sie manuell eingreifen.
   - >-
-    Tools: Sie benötigen die Clusterverwaltung.
+    Hinweis: Sie benötigen die Clusterverwaltung.
 information:
   - label: EVS1
     value: 120 Benutzer, auf NODE2, Disk S

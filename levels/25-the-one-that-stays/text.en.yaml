@@ -8,12 +8,13 @@ briefing:
     That node currently hosts 120 mailboxes. In addition, the storage array has been reporting errors on the
     quorum disk (disk 1) for weeks. There is no budget for a replacement.
   - >-
-    Task: Evict NODE2 and run NODE1 as a single-node cluster. Switch to a local quorum, which is stored on the
-    node's system disk, and remove the failing disk from the cluster.
+    Task: NODE1 must run EVS1 as a single-node cluster with a local quorum. Neither NODE2 nor the failing disk
+    may remain in the cluster. The disk might fail as early as an hour after NODE2 leaves. For the rest of the
+    day, keep every outage short, and repair whatever fails on NODE1.
   - >-
     Advice: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a standalone
-    server. Failover will no longer be possible. If a failed component does not restart automatically, you
-    must restart it manually.
+    server. A local quorum is stored on the node's system disk. Failover will no longer be possible. If a
+    failed component does not restart automatically, you must restart it manually.
   - >-
     Tools: You need Cluster Administrator.
 information:

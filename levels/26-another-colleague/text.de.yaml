@@ -8,10 +8,10 @@ briefing:
     ehemaliger Administrator hat ihn unter Zeitdruck aufgebaut.
   - >-
     Aufgabe: Ermitteln und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
-    betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen.
+    betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen. Schließen Sie die
+    Arbeiten bis 11:30 Uhr ab, denn danach fällt eine Komponente aus.
   - >-
-    Hinweise: Schließen Sie die Arbeiten ab, bevor um die Mittagszeit eine Komponente ausfällt. Die Fehler und
-    die Art des Ausfalls variieren je nach Durchlauf.
+    Hinweise: Die Fehler und die Art des Ausfalls variieren je nach Durchlauf.
 objectives:
   redundancy:
     title: Alle fünf Fehler beheben

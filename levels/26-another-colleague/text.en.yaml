@@ -8,10 +8,10 @@ briefing:
     former administrator built it under time pressure.
   - >-
     Task: Find and fix five errors in the cabling and configuration. None of the errors affects users yet, but
-    each could turn a component failure into an outage.
+    each could turn a component failure into an outage. Finish by 11:30 AM, because a component will fail
+    after that.
   - >-
-    Advice: Complete your work before a component fails around midday. The errors and the failing component
-    vary from run to run.
+    Advice: The errors and the failing component vary from run to run.
 objectives:
   redundancy:
     title: Fix all five errors

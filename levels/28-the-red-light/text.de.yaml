@@ -11,9 +11,8 @@ briefing:
     Starten Sie den anderen doch auch neu, dann sind beide auf demselben Stand.“
   - >-
     Aufgabe: Ermitteln Sie, warum NODE2 dem Cluster nicht wieder beigetreten ist, und stellen Sie die
-    Redundanz wieder her.
-  - >-
-    Hinweise: Beheben Sie die Störung innerhalb von 45 Minuten. Danach kann NODE1 jederzeit ausfallen.
+    Redundanz wieder her. Beheben Sie die Störung innerhalb von 45 Minuten. Danach kann NODE1 jederzeit
+    ausfallen.
 information:
   - label: Virtueller Exchange-Server
     value: EVS1, auf NODE1

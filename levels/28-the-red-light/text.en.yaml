@@ -8,9 +8,9 @@ briefing:
     morning. NODE1 hosts all 400 mailboxes. The updates for NODE1 are scheduled for today. Your manager stops
     by: “The status display at reception has been showing a red light since Sunday. Email works, so it can't
     be serious. Maybe the servers are just out of sync. Restart the other one too, and they'll match again.”
-  - "Task: Find out why NODE2 has not rejoined the cluster, and restore redundancy."
   - >-
-    Advice: Finish the repair within 45 minutes. After that, NODE1 can fail at any time.
+    Task: Find out why NODE2 has not rejoined the cluster, and restore redundancy. Finish the repair within 45
+    minutes. After that, NODE1 can fail at any time.
 information:
   - label: Exchange Virtual Server
     value: EVS1, on NODE1

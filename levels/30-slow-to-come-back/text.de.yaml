@@ -9,7 +9,8 @@ briefing:
     Da darf nichts ausfallen. Falls doch, starten Sie den Server sofort neu. Ist das klar?“
   - >-
     Aufgabe: Halten Sie die Ausfallzeit so gering wie möglich. Stellen Sie außerdem sicher, dass der Cluster
-    eine weitere Störung übersteht. Nennen Sie im Störungsbericht die Ursache des ersten Ausfalls.
+    bis 14:45 Uhr voll redundant ist und eine weitere Störung übersteht. Nennen Sie im Störungsbericht die
+    Ursache des ersten Ausfalls.
 information:
   - label: Virtueller Exchange-Server
     value: EVS1, auf NODE1, Datenträger S

@@ -8,8 +8,8 @@ briefing:
     weeks. The CEO calls: “I'm about to send our biggest proposal of the year, so I need email to work. If
     anything goes wrong, restart that server immediately. Is that clear?”
   - >-
-    Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure. In
-    the incident report, name the cause of the first outage.
+    Task: Keep any outage as short as possible, and make sure that by 2:45 PM, the cluster is fully redundant
+    and can survive another failure. In the incident report, name the cause of the first outage.
 information:
   - label: Exchange Virtual Server
     value: EVS1, on NODE1, disk S

@@ -11,7 +11,8 @@ briefing:
     schon wieder.“
   - >-
     Aufgabe: Ermitteln Sie, warum NODE2 den Cluster verlassen hat, nehmen Sie den Knoten wieder in Betrieb und
-    stellen Sie beide Taktsignalpfade wieder her.
+    stellen Sie beide Taktsignalpfade wieder her. Sie haben bis 11:55 Uhr Zeit. Danach muss der Cluster eine
+    weitere Störung überstehen können.
   - >-
     Hinweise: Alle 400 Benutzer können auf ihre Postfächer zugreifen. Sie haben also Zeit für die Diagnose.
     Rufen Sie einen Techniker, wenn Sie einen Fehler nicht selbst beheben können.

@@ -10,6 +10,7 @@ briefing:
     NODE1, and they'll find each other again.”
   - >-
     Task: Find out why NODE2 left the cluster, return the node to service, and restore both heartbeat paths.
+    Finish by 11:55 AM. After that, the cluster must be able to survive another failure.
   - >-
     Advice: All 400 users can access their mailboxes, so you have time to investigate. If you find a fault
     that you cannot repair yourself, call a technician.

@@ -9,7 +9,8 @@ briefing:
     „Wenn etwas ausfällt, regelt der Cluster das doch von selbst, oder? Dafür haben wir ja zwei Server.“
   - >-
     Aufgabe: Sorgen Sie dafür, dass EVS1 heute Nachmittag verfügbar bleibt. Mindestens eine Komponente wird
-    ohne Vorwarnung ausfallen.
+    ohne Vorwarnung ausfallen. Stellen Sie dann umgehend die volle Redundanz wieder her, denn binnen einer
+    halben Stunde kann ein weiterer Ausfall folgen.
 information:
   - label: Virtueller Exchange-Server
     value: EVS1, auf NODE1

@@ -7,7 +7,9 @@ briefing:
     Situation: It is 1:30 PM on Friday, and 400 users need email until late in the evening for the quarter-end
     close. The cluster has been running for three weeks without an alert. On the way to the elevator, your
     manager says, “If anything breaks, the cluster takes care of it, right? That's why we have two servers.”
-  - "Task: Keep EVS1 available this afternoon. At least one component will fail without warning."
+  - >-
+    Task: Keep EVS1 available this afternoon. At least one component will fail without warning. Restore full
+    redundancy without delay, because another failure can follow within half an hour.
 information:
   - label: Exchange Virtual Server
     value: EVS1, on NODE1

@@ -8,15 +8,14 @@ briefing:
     Bereitschaft. Beide Clusterknoten laufen fehlerfrei. Stromversorgung und Speicherpfade sind redundant
     ausgelegt.
   - >-
-    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Lassen Sie außerdem das Failback
-    von EVS1 auf seinen bevorzugten Besitzer zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr, wenn der
-    automatische Wechsel niemanden stört. Das stellen Sie in der Clusterverwaltung in den Eigenschaften der
-    Gruppe ein. Bei Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 15 simulierte
-    Minuten.
+    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten, samt ihren Ursachen. Lassen Sie
+    außerdem das Failback von EVS1 auf seinen bevorzugten Besitzer zu, möglichst im Zeitfenster von 2:00 bis
+    4:00 Uhr, wenn der automatische Wechsel niemanden stört. Bei Schichtende müssen alle Postfächer verfügbar
+    sein. Die Schicht dauert 15 simulierte Minuten.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur
-    Verfügung.
+    Verfügung. Das Failback stellen Sie in der Clusterverwaltung in den Eigenschaften der Gruppe ein.
 information:
   - label: Freie Steckdosen
     value: PDU-A, OUT4 bis OUT7; UPS-A, OUT2 und OUT6

@@ -7,13 +7,13 @@ briefing:
     Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call until
     4:55 PM. The two-node cluster is healthy and has redundant power feeds and storage paths.
   - >-
-    Task: Respond to incidents as they occur. You also need to allow EVS1 to fail back to its preferred owner,
-    ideally with a window from 2:00 to 4:00 AM, when an automatic move disturbs nobody. Set this in the
-    group’s properties in Cluster Administrator. All mailboxes must be available at the end of the shift. The
-    shift lasts 15 simulated minutes.
+    Task: Respond to incidents as they occur, and repair what fails. You also need to allow EVS1 to fail back
+    to its preferred owner, ideally with a window from 2:00 to 4:00 AM, when an automatic move disturbs
+    nobody. All mailboxes must be available at the end of the shift. The shift lasts 15 simulated minutes.
   - >-
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
-    failed node is unavailable for failover until you repair it.
+    failed node is unavailable for failover until you repair it. Failback is set in the group’s properties in
+    Cluster Administrator.
 information:
   - label: Free outlets
     value: PDU-A, OUT4 to OUT7; UPS-A, OUT2 and OUT6

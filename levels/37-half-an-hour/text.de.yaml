@@ -8,9 +8,10 @@ briefing:
     Clusterknoten laufen fehlerfrei. Stromversorgung und Speicherpfade sind redundant ausgelegt. Ihr neuer
     Kollege Tom ist noch im Büro.
   - >-
-    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Sichern Sie außerdem einen Knoten
-    für die automatische Systemwiederherstellung (ASR). Bei Schichtende müssen alle Postfächer verfügbar sein.
-    Die Schicht dauert 30 simulierte Minuten.
+    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten, auch wenn sie nur die Redundanz
+    einschränken. Sichern Sie außerdem einen Knoten für die automatische Systemwiederherstellung (ASR), und
+    zwar nicht auf seinen Systemdatenträger. Bei Schichtende müssen alle Postfächer verfügbar sein. Die
+    Schicht dauert 30 simulierte Minuten.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur

@@ -7,9 +7,9 @@ briefing:
     Situation: It is 10:00 PM on Saturday. The previous shift reported no incidents. The two-node cluster is
     healthy and has redundant power feeds and storage paths. Your new colleague, Tom, is still in the office.
   - >-
-    Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
-    backup of one node. All mailboxes must be available at the end of the shift. The shift lasts 30 simulated
-    minutes.
+    Task: Respond to incidents as they occur, and repair anything that fails or reduces redundancy. You also
+    need to create an Automated System Recovery (ASR) backup of one node, stored off its system disk. All
+    mailboxes must be available at the end of the shift. The shift lasts 30 simulated minutes.
   - >-
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.

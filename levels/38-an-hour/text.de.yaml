@@ -9,9 +9,10 @@ briefing:
     Stromversorgung und Speicherpfade sind redundant ausgelegt. Das Überwachungssystem meldet heute jedoch
     keinen Redundanzverlust. Ihr neuer Kollege Tom ist schon im Büro.
   - >-
-    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Sichern Sie außerdem beide Knoten
-    für die automatische Systemwiederherstellung (ASR). Bei Schichtende müssen alle Postfächer verfügbar sein.
-    Die Schicht dauert 60 simulierte Minuten.
+    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten, auch wenn sie nur die Redundanz
+    einschränken. Sichern Sie außerdem beide Knoten für die automatische Systemwiederherstellung (ASR), und
+    zwar nicht auf ihre Systemdatenträger. Bei Schichtende müssen alle Postfächer verfügbar sein. Die Schicht
+    dauert 60 simulierte Minuten.
   - >-
     Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur

@@ -9,9 +9,9 @@ briefing:
     feeds and storage paths. However, the monitoring system does not report lost redundancy this morning. Your
     new colleague, Tom, has come in early.
   - >-
-    Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
-    backup of each node. All mailboxes must be available at the end of the shift. The shift lasts 60 simulated
-    minutes.
+    Task: Respond to incidents as they occur, and repair anything that fails or reduces redundancy. You also
+    need to create an Automated System Recovery (ASR) backup of each node, stored off its system disk. All
+    mailboxes must be available at the end of the shift. The shift lasts 60 simulated minutes.
   - >-
     Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.

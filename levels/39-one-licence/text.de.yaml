@@ -9,16 +9,16 @@ briefing:
     Defragmentieren von Exchange-Datenbanken. Hinter dem Rack arbeitet heute Abend ein Elektriker in der Nähe
     von NODE1.
   - >-
-    Aufgabe: Planen Sie für EVS1 eine monatliche Wartung, die erstmals heute um 22:00 Uhr beginnt. Führen Sie
-    außerdem bis morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch. Am Ende muss jeder virtuelle
-    Server auf seinem ursprünglichen Knoten laufen.
+    Aufgabe: EVS1 benötigt eine monatliche Wartung um 22:00 Uhr. Der erste Lauf muss heute auf NODE1 beginnen,
+    auch wenn vorher etwas ausfällt. EVS2 benötigt bis morgen um 10:00 Uhr eine einmalige Wartung. Den
+    Benutzern wurde nur ein Lauf pro virtuellem Server angekündigt. Am Ende muss jeder virtuelle Server auf
+    seinem ursprünglichen Knoten laufen, und der Auftrag für den nächsten Monat muss EVS1 warten können.
   - >-
     Hinweise: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren. Für
-    die Wartung hebt GOexchange die Bereitstellung der Datenbanken mehrere Stunden lang auf. Den Benutzern
-    wurde ein Wartungslauf pro virtuellem Server angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre
-    Medaille aus.
+    die Wartung hebt GOexchange die Bereitstellung der Datenbanken mehrere Stunden lang auf. Nur zusätzliche
+    Läufe wirken sich auf Ihre Medaille aus.
   - >-
-    Tools: Sie benötigen GOexchange-Setup, die GOexchange-Konsole und die Clusterverwaltung.
+    Hinweis: Sie benötigen GOexchange-Setup, die GOexchange-Konsole und die Clusterverwaltung.
 information:
   - label: EVS1
     value: 200 Benutzer, auf NODE1

@@ -8,14 +8,14 @@ briefing:
     never been checked. Management has purchased GOexchange, a tool that checks, repairs, and defragments
     Exchange stores. An electrician is working behind the rack near NODE1 tonight.
   - >-
-    Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. In addition, complete a
-    one-time maintenance run on EVS2 by 10:00 AM tomorrow. When you finish, each virtual server must be on its
-    original node.
+    Task: EVS1 needs monthly maintenance at 10:00 PM. The first run must start on NODE1 tonight, even if
+    something fails before then. EVS2 needs a one-time run by 10:00 AM tomorrow. Users expect only one run per
+    virtual server. When you finish, each virtual server must be on its original node, and next month's job
+    must be able to run for EVS1.
   - >-
     Advice: You have only one license. The license is tied to the first node on which you install GOexchange.
-    Stores are dismounted for several hours during maintenance. Users have been told to expect one maintenance
-    run per virtual server. This planned downtime does not affect your medal, but downtime from additional
-    runs does.
+    Stores are dismounted for several hours during maintenance. This planned downtime does not affect your
+    medal, but downtime from additional runs does.
   - >-
     Tools: You need GOexchange Setup, the GOexchange Console, and Cluster Administrator.
 information:

@@ -9,11 +9,12 @@ briefing:
     schlägt vor, beide Knoten nacheinander neu zu starten.
   - >-
     Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente und lassen Sie sie von
-    einem Techniker reparieren. Danach muss der Cluster einen Serverausfall überstehen.
+    einem Techniker reparieren. Danach muss der Cluster einen Serverausfall überstehen. Ist die Störung um
+    10:45 Uhr noch nicht abgeschlossen, verschiebt Tom EVS1 auf den anderen Knoten. Dabei wird die Verbindung
+    aller Benutzer unterbrochen.
   - >-
     Hinweise: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
-    Technikereinsatz dauert 20 Minuten. Ist die Störung um 10:45 Uhr noch nicht abgeschlossen, verschiebt Tom
-    EVS1 auf den anderen Knoten. Dabei wird die Verbindung aller Benutzer unterbrochen.
+    Technikereinsatz dauert 20 Minuten.
 information:
   - label: Freie Steckdosen
     value: PDU-A, OUT4 bis OUT8

@@ -9,11 +9,11 @@ briefing:
     restarting both nodes, one at a time.
   - >-
     Task: Watch for intermittent faults. Identify the failing component, and call a technician to repair it.
-    After the repair, the cluster must survive a server failure.
+    After the repair, the cluster must survive a server failure. If the incident is still open at 10:45 AM,
+    Tom will move EVS1 to the other node, which interrupts all users.
   - >-
     Advice: Before you call a technician, wait for the fault to recur so that you can confirm the cause. Each
-    technician visit takes 20 minutes. If the incident is still open at 10:45 AM, Tom will move EVS1 to the
-    other node, which interrupts all users.
+    technician visit takes 20 minutes.
 information:
   - label: Free outlets
     value: PDU-A, OUT4 to OUT8

@@ -16,7 +16,7 @@ briefing:
     sind zwei Tage lang für EVS1 verantwortlich. Fällt eine Datenbank aus, muss sie am ursprünglichen
     Speicherort wieder in Betrieb gehen, ohne dass zugestellte E-Mails verloren gehen.
   - >-
-    Tools: Sie benötigen das Programm „Sicherung“ und den Exchange-System-Manager.
+    Hinweis: Sie benötigen das Programm „Sicherung“ und den Exchange-System-Manager.
 information:
   - label: EVS1
     value: 300 Benutzer, auf NODE1

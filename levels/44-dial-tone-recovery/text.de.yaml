@@ -10,19 +10,20 @@ briefing:
     Die Geschäftsführerin sagt: „Die alten Nachrichten können warten. Wir müssen sofort wieder senden und
     empfangen.“
   - >-
-    Aufgabe: Stellen Sie eine leere Datenbank (Dial-Tone-Datenbank) bereit, damit die Benutzer arbeiten
-    können. Spielen Sie die Sicherung in eine Speichergruppe für die Wiederherstellung zurück. Tauschen Sie
-    danach die beiden Datenbanken und übernehmen Sie die neuen E-Mails in die ursprüngliche Datenbank. Löschen
-    Sie zum Schluss die Speichergruppe für die Wiederherstellung und erstellen Sie eine vollständige
-    Sicherung. Sie haben bis Mitternacht Zeit. Es dürfen keine E-Mails verloren gehen, auch keine, die während
-    der Arbeiten eintreffen.
+    Aufgabe: Die Benutzer müssen so schnell wie möglich wieder senden und empfangen können, notfalls mit
+    leerem Postfach. Laut Betriebsrichtlinie ist die Sicherung in eine Speichergruppe für die
+    Wiederherstellung zurückzuspielen und dort bereitzustellen. Bis Mitternacht muss jedes Postfach alle
+    E-Mails enthalten, auch die, die während der Arbeiten eintreffen. Die Speichergruppe für die
+    Wiederherstellung darf nicht zurückbleiben, und vom Endzustand muss eine vollständige Sicherung vorliegen.
   - >-
-    Hinweise: Die Zeit mit leerem Postfach zählt zu 30 % als Ausfallzeit. Der Tausch erfordert eine zweite
-    Unterbrechung. Schließen Sie die Wiederherstellung deshalb vorher ab. Die getauschten Datenbanken lassen
-    sich nur bereitstellen, wenn sie bei einer Wiederherstellung überschrieben werden dürfen. Erlauben Sie das
-    vor dem Tausch in den Eigenschaften beider Postfachspeicher.
+    Hinweise: Stellen Sie eine leere Datenbank (Dial-Tone-Datenbank) bereit. Tauschen Sie nach der
+    Wiederherstellung die beiden Datenbanken und übernehmen Sie die neuen E-Mails in die ursprüngliche. Die
+    Zeit mit leerem Postfach zählt zu 30 % als Ausfallzeit. Der Tausch erfordert eine zweite Unterbrechung.
+    Schließen Sie die Wiederherstellung deshalb vorher ab. Die getauschten Datenbanken lassen sich nur
+    bereitstellen, wenn sie bei einer Wiederherstellung überschrieben werden dürfen. Erlauben Sie das vor dem
+    Tausch in den Eigenschaften beider Postfachspeicher.
   - >-
-    Tools: Sie benötigen die Eingabeaufforderung, den Exchange-System-Manager und das Programm „Sicherung“.
+    Hinweis: Sie benötigen die Eingabeaufforderung, den Exchange-System-Manager und das Programm „Sicherung“.
 information:
   - label: EVS1
     value: 500 Postfächer in Mailbox Store (EVS1), auf NODE1

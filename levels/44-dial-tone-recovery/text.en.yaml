@@ -9,14 +9,15 @@ briefing:
     restore takes more than two and a half hours. The managing director says: “The old messages can wait. We
     need to send and receive now.”
   - >-
-    Task: Mount an empty database, known as a dial-tone database, so that users can work. Restore the backup
-    into a recovery storage group. Then swap the two databases and merge the new email into the original
-    database. Finally, delete the recovery storage group and run a full backup. Finish by midnight. Do not
-    lose any email, including messages that arrive during the recovery.
+    Task: Users must be able to send and receive as soon as possible, even with empty mailboxes. Company
+    policy requires you to restore and mount the backup in a recovery storage group. By midnight, every
+    mailbox must contain all of its email, including messages that arrive during the recovery. Leave no
+    recovery storage group behind, and hand over a full backup of the final state.
   - >-
-    Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage, so
-    finish the restore first. Swapped files mount only if their new store can be overwritten by a restore.
-    Allow that in the properties of both stores before you dismount them.
+    Advice: Mount an empty database, known as a dial-tone database. After the restore, swap the two databases
+    and merge the new email into the original one. Time with an empty mailbox counts as 30% downtime. The swap
+    requires a second outage, so finish the restore first. Swapped files mount only if their new store can be
+    overwritten by a restore. Allow that in the properties of both stores before you dismount them.
   - >-
     Tools: You need a command prompt, Exchange System Manager, and the Backup utility.
 information:

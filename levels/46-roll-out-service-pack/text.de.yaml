@@ -19,7 +19,7 @@ briefing:
     den Knoten anschließend neu. Es aktualisiert EVS1 nicht, und EVS1 startet nur auf einem Knoten mit
     derselben Version. Solange die Knoten unterschiedliche Versionen haben, ist daher kein Failover möglich.
   - >-
-    Tools: Sie benötigen das Programm „Sicherung“, Exchange Service Pack-Setup und die Clusterverwaltung.
+    Hinweis: Sie benötigen das Programm „Sicherung“, Exchange Service Pack-Setup und die Clusterverwaltung.
 information:
   - label: Aktuelle Version von EVS1
     value: Service Pack 1, Build 7226.6

@@ -13,8 +13,8 @@ briefing:
     Heute verteilen andere Teams zwischen 7:00 und 8:00 Uhr Sicherheitseinstellungen und Serverupdates.
   - >-
     Aufgabe: Ermitteln Sie die Ursache und stellen Sie den Postfachzugriff für alle 500 Benutzer wieder her.
-    Der Cluster muss danach vollständig redundant sein und eine unterstützte Konfiguration haben. Schließen
-    Sie die Arbeiten bis 10:30 Uhr ab.
+    Der Cluster muss danach vollständig redundant sein und eine unterstützte Konfiguration haben. Alle
+    Ressourcen von EVS1 müssen online sein. Schließen Sie die Arbeiten bis 10:30 Uhr ab.
 information:
   - label: Einziger Domänencontroller
     value: DC1, 10.1.0.10, zugleich DNS-Server und globaler Katalog

@@ -12,7 +12,7 @@ briefing:
     8:00 this morning, other teams are rolling out security settings and installing server updates.
   - >-
     Task: Find the cause, and restore mailbox access for all 500 users. Leave the cluster fully redundant and
-    in a supported configuration. Finish by 10:30 AM.
+    in a supported configuration, with all EVS1 resources online. Finish by 10:30 AM.
 information:
   - label: Only domain controller
     value: DC1, 10.1.0.10, also the DNS server and global catalog

@@ -10,9 +10,10 @@ briefing:
     Knoten zurück. Wenn das nicht hilft, formatieren wir den Datenträger. Wir haben ja die Sicherung von heute
     Nacht.“
   - >-
-    Aufgabe: Ermitteln Sie die Ursache und stellen Sie alle Informationsspeicher für die 500 Benutzer bereit.
-    Sorgen Sie danach für vollständige Redundanz und testen Sie das Failover, indem Sie EVS1 auf NODE2
-    verschieben. Schließen Sie die Arbeiten bis 15:00 Uhr ab. Es darf keine zugestellte E-Mail verloren gehen.
+    Aufgabe: Ermitteln Sie die Ursache und stellen Sie alle Informationsspeicher für die 500 Benutzer auf
+    einem fehlerfreien Laufwerk S bereit. Sorgen Sie danach für vollständige Redundanz und testen Sie das
+    Failover, indem Sie EVS1 auf NODE2 verschieben. Schließen Sie die Arbeiten bis 15:00 Uhr ab. Es darf keine
+    zugestellte E-Mail verloren gehen.
   - >-
     Hinweise: Das Storage-Team ist nicht mehr vor Ort. Sie können die LUNs aber selbst verwalten, indem Sie
     ARRAY1 im Rack öffnen.

@@ -9,8 +9,9 @@ briefing:
     back online, but Disk S does not come online. Tom says: “Let's reset the node. If that doesn't help, we'll
     format the disk. We have last night's backup.”
   - >-
-    Task: Find the cause, and mount all stores for the 500 users. Then make sure that the cluster is fully
-    redundant, and test failover by moving EVS1 to NODE2. Finish by 3:00 PM. Do not lose any delivered email.
+    Task: Find the cause, and mount all stores for the 500 users on a healthy drive S. Then make sure that the
+    cluster is fully redundant, and test failover by moving EVS1 to NODE2. Finish by 3:00 PM. Do not lose any
+    delivered email.
   - >-
     Advice: The storage team has left, but you can manage the LUNs yourself by opening ARRAY1 in the rack.
 information:

@@ -9,9 +9,10 @@ briefing:
     Ticket offen: Benutzer erhalten keine Verbindung. Heute Morgen nehmen mehrere andere Teams Änderungen vor.
     Um 8:45 Uhr führt Ihr Kollege Tom den monatlichen Failovertest durch.
   - >-
-    Aufgabe: Lösen Sie das offene Ticket und bearbeiten Sie danach alle weiteren Störungen. Ermitteln Sie die
-    Ursache, bevor Sie eingreifen, denn auch ein unnötiger Neustart oder ein unnötiges Failover verursacht
-    Ausfallzeit. Bei Schichtende um 9:30 Uhr müssen alle Postfächer verfügbar sein.
+    Aufgabe: Lösen Sie das offene Ticket und bearbeiten Sie danach alle weiteren Störungen. Beheben Sie deren
+    Ursachen und alles, was die Redundanz einschränkt. Ermitteln Sie die Ursache, bevor Sie eingreifen, denn
+    auch ein unnötiger Neustart oder ein unnötiges Failover verursacht Ausfallzeit. Bei Schichtende um 9:30
+    Uhr müssen alle Postfächer verfügbar sein.
   - >-
     Hinweise: Die Zeit zwischen den Störungen können Sie vorspulen. Nicht jedes Problem erscheint im
     Systemprotokoll. Prüfen Sie deshalb auch das Anwendungsprotokoll.

@@ -8,9 +8,9 @@ briefing:
     users cannot connect. Several other teams are making changes this morning. At 8:45 AM, your colleague Tom
     will run the monthly failover test.
   - >-
-    Task: Resolve the open ticket, and then respond to incidents as they occur. Find the cause before you act,
-    because an unnecessary restart or failover also causes downtime. All mailboxes must be available when the
-    shift ends at 9:30 AM.
+    Task: Resolve the open ticket, and then respond to incidents as they occur. Fix their causes, and repair
+    anything that reduces redundancy. Find the cause before you act, because an unnecessary restart or
+    failover also causes downtime. All mailboxes must be available when the shift ends at 9:30 AM.
   - >-
     Advice: Between incidents, you can select “Skip to the next alert”. Not every problem appears in the
     System log, so check the Application log as well.

@@ -13,8 +13,7 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie die Ursache und beheben Sie sie dauerhaft. Alle 600 Benutzer müssen normal arbeiten
     können, und beide Cluster müssen vollständig redundant sein. Schließen Sie die Arbeiten bis 9:00 Uhr ab.
-  - >-
-    Hinweise: Sie dürfen alle Server- und Netzwerkeinstellungen ändern.
+    Sie dürfen alle Server- und Netzwerkeinstellungen ändern.
 information:
   - label: Cluster
     value: MAILCLUS, Knoten NODE1 und NODE2

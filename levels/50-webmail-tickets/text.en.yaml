@@ -12,9 +12,8 @@ briefing:
     log yet, and the night shift has gone home.
   - >-
     Task: Find the cause, and fix it permanently. All 600 users must be able to work normally, and both
-    clusters must be fully redundant. Finish by 9:00 AM.
-  - >-
-    Advice: You are authorized to change any server or network setting.
+    clusters must be fully redundant. Finish by 9:00 AM. You are authorized to change any server or network
+    setting.
 information:
   - label: Cluster
     value: MAILCLUS, nodes NODE1 and NODE2

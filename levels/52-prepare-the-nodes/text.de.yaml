@@ -11,9 +11,13 @@ briefing:
     ein Serverausfall aus. Jeder Knoten verwendet daher zwei Netzwerke: ein öffentliches für die Benutzer und
     ein privates nur für die Knoten.
   - >-
-    Aufgabe: Konfigurieren Sie NODE1 mit dem Coach in den Netzwerkverbindungen. Erstellen Sie dann in „Active
-    Directory-Benutzer und -Computer“ das Clusterdienstkonto und konfigurieren Sie NODE2, oder bitten Sie eine
-    Kollegin und prüfen Sie das Ergebnis. Ziehen Sie zum Test ein Netzwerkkabel.
+    Aufgabe: Beide Knoten müssen mit den Adressen aus „Namen und Adressen“ laufen. Außerdem wird das
+    Clusterdienstkonto benötigt, dessen Kennwort weder abläuft noch geändert werden muss. Wenn alles
+    eingerichtet ist, weisen Sie nach, dass NODE1 ohne das Kabel zum öffentlichen Netzwerk weiterläuft.
+    Übergeben Sie ihn vollständig verkabelt.
+  - >-
+    Hinweise: Verwenden Sie die Netzwerkverbindungen und „Active Directory-Benutzer und -Computer“. Wenn eine
+    Kollegin hilft, prüfen Sie das Ergebnis.
 information:
   - label: Netzwerkadapter
     value: NIC1 für das öffentliche Netzwerk, NIC2 für das private Netzwerk

@@ -10,9 +10,12 @@ briefing:
     look like a failed server. Each node therefore uses two networks: a public network for users and a private
     network just for the nodes.
   - >-
-    Task: With the coach, configure NODE1 in Network Connections. Then create the Cluster service account in
-    Active Directory Users and Computers and configure NODE2, or ask a colleague and check the result. As a
-    test, unplug a network cable.
+    Task: Both nodes must be running with the addresses in “Names and addresses”. The cluster also needs its
+    service account, with a password that neither expires nor must be changed. When all this is in place,
+    prove that NODE1 keeps running with its public network cable unplugged. Leave it fully cabled.
+  - >-
+    Advice: Use Network Connections, and Active Directory Users and Computers. If a colleague helps, check the
+    result.
 information:
   - label: Network adapters
     value: NIC1 for the public network, NIC2 for the private network

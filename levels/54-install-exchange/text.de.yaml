@@ -12,9 +12,11 @@ briefing:
     Exchange-Setup setzt außerdem eine Ressource voraus: den Windows-Dienst Distributed Transaction
     Coordinator (MSDTC).
   - >-
-    Aufgabe: Erstellen Sie mit dem Coach in der Clusterverwaltung die MSDTC-Ressource und führen Sie
-    Exchange-Setup auf NODE1 aus. Installieren Sie Exchange dann auf NODE2, oder bitten Sie eine Kollegin und
-    prüfen Sie das Ergebnis. Verschieben Sie zum Test die Cluster Group auf NODE1.
+    Aufgabe: Installieren Sie Exchange auf beiden Knoten gemäß „Namen und Adressen“. Zur Abnahme muss die
+    Cluster Group nach der Installation auf NODE1 verschoben werden und dort online gehen.
+  - >-
+    Hinweise: Erstellen Sie in der Clusterverwaltung die MSDTC-Ressource und führen Sie dann Exchange-Setup
+    nacheinander auf beiden Knoten aus. Wenn eine Kollegin hilft, prüfen Sie das Ergebnis.
 information:
   - label: Abhängigkeiten von MSDTC
     value: 'Cluster Name und Disk Q:'

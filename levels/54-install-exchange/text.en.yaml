@@ -10,9 +10,11 @@ briefing:
     do not move, so every node needs its own copy of Exchange. Exchange Setup also requires one resource in
     advance: the Distributed Transaction Coordinator (MSDTC), a Windows service.
   - >-
-    Task: With the coach, create the MSDTC resource in Cluster Administrator and run Exchange Setup on NODE1.
-    Then install Exchange on NODE2, or ask a colleague and check the result. As a test, move the Cluster
-    Group to NODE1.
+    Task: Install Exchange on both nodes as specified in “Names and addresses”. For acceptance, the Cluster
+    Group must come online on NODE1 in a planned move after the installation.
+  - >-
+    Advice: Create the MSDTC resource in Cluster Administrator, and then run Exchange Setup on one node at a
+    time. If a colleague helps, check the result.
 information:
   - label: MSDTC dependencies
     value: 'Cluster Name and Disk Q:'

@@ -11,7 +11,7 @@ briefing:
     Speichersystem die fehlenden Daten aus den übrigen Festplatten. Dieser Vorgang heißt Rebuild.
   - >-
     Aufgabe: Ersetzen Sie die ausgefallene Festplatte durch eine vom Ersatzteilwagen. Speichersystem und
-    Server bleiben eingeschaltet.
+    Server bleiben eingeschaltet. Der Auftrag ist erledigt, wenn der RAID-Verbund wieder voll redundant ist.
 information:
   - label: Schächte 1 und 2
     value: LUN 1 (Q:, Quorum), RAID 1, Festplatten mit 36 GB

@@ -8,7 +8,9 @@ briefing:
     Concept: A RAID set spreads one shared disk, which the array calls a LUN, over several drives. A RAID 5
     set survives the loss of one drive, and is then called degraded. If it loses a second drive, the disk
     stops. When you insert a replacement, the array rebuilds the missing data from the other drives.
-  - "Task: Replace the failed drive with one from the spares cart. Leave the array and the servers running."
+  - >-
+    Task: Replace the failed drive with one from the spares cart. Leave the array and the servers running. The
+    job is done when the RAID set is fully redundant again.
 information:
   - label: Bays 1 and 2
     value: LUN 1 (Q:, quorum), RAID 1, 36 GB drives

@@ -9,11 +9,11 @@ briefing:
     doppelt bezahlt! Schalten Sie einfach alles wieder ein.“
   - >-
     Aufgabe: Stellen Sie zuerst E-Mail und dann die Redundanz wieder her, mit der Stromverkabelung, die unter
-    „Namen und Adressen“ vorgegeben ist. Danach schaltet die Haustechnik zum Test einen Stromkreis ab.
+    „Namen und Adressen“ vorgegeben ist. Im E-Mail-System darf keine defekte Komponente zurückbleiben. Danach
+    schaltet die Haustechnik zum Test einen Stromkreis ab.
   - >-
     Hinweis: Einen Stromkreis kann nur ein Techniker reparieren, was 20 Minuten dauert. Das Testlabor wird
-    heute nicht benötigt. Prüfen Sie die LEDs an Vorder- und Rückseite, sobald der Strom wieder da ist, und
-    ersetzen Sie defekte Komponenten.
+    heute nicht benötigt. Prüfen Sie die LEDs an Vorder- und Rückseite, sobald der Strom wieder da ist.
 information:
   - label: E-Mail-System
     value: NODE1, NODE2, DC1, ARRAY1, LAN-SW1

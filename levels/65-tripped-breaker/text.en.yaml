@@ -8,10 +8,11 @@ briefing:
     it all back on.”
   - >-
     Task: Restore email, and then restore redundancy with the power cabling specified in “Names and
-    addresses”. Facilities will then test your work by turning off a feed.
+    addresses”. No faulty part may remain in the mail system. Facilities will then test your work by turning
+    off a feed.
   - >-
-    Advice: Only a technician can repair a feed, which takes 20 minutes. Nobody needs the test lab today.
-    When the power is back, check the LEDs at the front and the rear, and replace any faulty part.
+    Advice: Only a technician can repair a feed, which takes 20 minutes. Nobody needs the test lab today. When
+    the power is back, check the LEDs at the front and the rear.
 information:
   - label: Mail system
     value: NODE1, NODE2, DC1, ARRAY1, LAN-SW1

@@ -10,13 +10,13 @@ briefing:
     wir nicht einfach den Switch neu starten?“
   - >-
     Aufgabe: Ermitteln Sie die defekte Komponente und stellen Sie die Redundanz wieder her, bevor das Büro um
-    8:30 Uhr öffnet. Das Arbeitsprotokoll erscheint auf dem Pager, sobald Sie die Uhr starten. Wann die
-    Verbindung ausfiel, zeigt das Systemprotokoll in der Ereignisanzeige von NODE2. Sam von der Nachtschicht
-    hat NODE2 angehalten, sodass er nichts übernehmen kann. Setzen Sie den Knoten nach der Reparatur in der
-    Clusterverwaltung fort.
+    8:30 Uhr öffnet. Sam von der Nachtschicht hat NODE2 angehalten. Der Knoten muss wieder übernehmen können.
+    Das Arbeitsprotokoll erscheint auf dem Pager, sobald Sie die Uhr starten.
   - >-
     Hinweis: Vergleichen Sie das Arbeitsprotokoll mit den Ereignisprotokollen und dem Rack, bevor Sie etwas
-    austauschen. Sagen Sie im Team den anderen genau, was Sie sehen.
+    austauschen. Sagen Sie im Team den anderen genau, was Sie sehen. Wann die Verbindung ausfiel, zeigt das
+    Systemprotokoll in der Ereignisanzeige von NODE2. Setzen Sie den Knoten nach der Reparatur in der
+    Clusterverwaltung fort.
 information:
   - label: Ersatzteilwagen
     value: Ein Kabel und ein Netzwerkadapter

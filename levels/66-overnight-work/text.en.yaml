@@ -8,13 +8,13 @@ briefing:
     link overnight. The electricians, the network team, and the server vendor all worked in the rack. Your
     manager has called them: “Each crew blames the other two. Can’t we just restart the switch?”
   - >-
-    Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM. The work log
-    appears on the pager when you start the clock. The System log in NODE2’s Event Viewer shows when the link
-    failed. Sam from the night shift has paused NODE2, so it cannot take over. After the repair, right-click
-    it in Cluster Administrator, and select Resume Node.
+    Task: Find out which part failed, and restore redundancy before the office opens at 8:30 AM. Sam from the
+    night shift has paused NODE2, and it must be able to take over again. The work log appears on the pager
+    when you start the clock.
   - >-
     Advice: Compare the work log with the event logs and the rack before you replace anything. In a team, tell
-    the others exactly what you see.
+    the others exactly what you see. The System log in NODE2’s Event Viewer shows when the link failed. After
+    the repair, right-click NODE2 in Cluster Administrator, and select Resume Node.
 information:
   - label: Spares cart
     value: One cable and one network adapter

@@ -9,13 +9,13 @@ briefing:
     liegt es nicht. Habt ihr schon neu gestartet?“ Um 8:45 Uhr unterbricht eine Wartung die Taktsignale im
     öffentlichen Netzwerk.
   - >-
-    Aufgabe: Stellen Sie das private Netzwerk so wieder her, dass beide Knoten den Änderungstickets und den
-    Vorgaben unter „Namen und Adressen“ entsprechen. Nennen Sie im Bericht einen Knoten, der von einem Ticket
-    abwich.
+    Aufgabe: Stellen Sie das private Netzwerk vor der Wartung so wieder her, dass beide Knoten den
+    Änderungstickets und den Vorgaben unter „Namen und Adressen“ entsprechen. Beide Tickets erreichen den
+    Pager wenige Sekunden, nachdem Sie die Uhr gestartet haben. Nennen Sie im Bericht einen Knoten, der von
+    einem Ticket abwich.
   - >-
-    Hinweis: Jede der Änderungen kann zurückgenommen worden sein. Beide Tickets erreichen den Pager wenige
-    Sekunden, nachdem Sie die Uhr gestartet haben. Einigen Sie sich im Team auf die Sollkonfiguration, bevor
-    jemand etwas ändert.
+    Hinweis: Jede der Änderungen kann zurückgenommen worden sein. Einigen Sie sich im Team auf die
+    Sollkonfiguration, bevor jemand etwas ändert.
 information:
   - label: Taktsignal-Switch
     value: Siehe Ticket CHG-41

@@ -8,11 +8,12 @@ briefing:
     no heartbeats since two teams changed it last night. Both say: “Our part is fine. Have you tried a
     restart?” At 8:45 AM, maintenance will interrupt heartbeats on the public network.
   - >-
-    Task: Restore the private network so that both nodes match the change tickets and “Names and addresses”.
-    In your report, name a node that did not match its ticket.
+    Task: Before the maintenance, restore the private network so that both nodes match the change tickets and
+    “Names and addresses”. Both tickets reach the pager within seconds after you start the clock. In your
+    report, name a node that did not match its ticket.
   - >-
-    Advice: Either change may have been rolled back. Both tickets reach the pager within seconds after you
-    start the clock. In a team, agree on the target configuration before anyone changes anything.
+    Advice: Either change may have been rolled back. In a team, agree on the target configuration before
+    anyone changes anything.
 information:
   - label: Heartbeat switch
     value: See ticket CHG-41

@@ -12,18 +12,20 @@ briefing:
     Rolle, etwa ein Dateiserver, läuft immer auf einem Knoten und nimmt beim Wechsel Namen, Adresse und
     Datenträger mit. Die Validierung prüft, ob die Knoten dafür bereit sind.
   - >-
-    Aufgabe: Validieren Sie beide Server, beheben Sie jede Warnung und validieren Sie erneut. Erstellen Sie
-    dann den Cluster mit seinen gemeinsamen Datenträgern, fügen Sie den Dateiserver hinzu und verschieben Sie
-    ihn zum Test auf den anderen Knoten.
+    Aufgabe: Stellen Sie den Dateiserver FS1 gemäß „Namen und Adressen“ auf einem Cluster mit zwei Knoten und
+    seinen gemeinsamen Datenträgern bereit. Zur Abnahme muss FS1 auf den anderen Knoten verschoben werden und
+    dort online gehen.
   - >-
-    Hinweis: Prüfen Sie Namen und Adressen, bevor Sie die Eingabetaste drücken. Bei einem Fehler entfernen Sie
-    den Cluster mit `Remove-Cluster` und erstellen ihn neu. Tun Sie das, bevor Sie den Dateiserver hinzufügen,
-    denn mit dem Cluster werden auch seine Rollen entfernt.
+    Hinweise: Validieren Sie beide Server, beheben Sie jede Warnung und validieren Sie erneut. Erstellen Sie
+    dann den Cluster und fügen Sie den Dateiserver hinzu. Prüfen Sie Namen und Adressen, bevor Sie die
+    Eingabetaste drücken. Bei einem Fehler entfernen Sie den Cluster mit `Remove-Cluster` und erstellen ihn
+    neu. Tun Sie das, bevor Sie den Dateiserver hinzufügen, denn mit dem Cluster werden auch seine Rollen
+    entfernt.
   - >-
-    Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Sie benötigen `Test-Cluster`,
-    `New-Cluster`, `Add-ClusterFileServerRole` und `Move-ClusterGroup`. Die Tabulatortaste vervollständigt
-    Namen, und `Get-Help` erklärt jedes Cmdlet. Sie können auch alles im Failovercluster-Manager auf dem
-    Bildschirm von PC-ADMIN erledigen.
+    Hinweis: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Sie benötigen
+    `Test-Cluster`, `New-Cluster`, `Add-ClusterFileServerRole` und `Move-ClusterGroup`. Die Tabulatortaste
+    vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet. Sie können auch alles im
+    Failovercluster-Manager auf dem Bildschirm von PC-ADMIN erledigen.
 objectives:
   validate:
     title: Validierung ohne Warnungen bestehen

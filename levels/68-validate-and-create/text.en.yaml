@@ -10,12 +10,13 @@ briefing:
     role, such as a file server, runs on one node at a time and takes its name, address and disk along when it
     moves. Validation tests whether the nodes are ready for that.
   - >-
-    Task: Validate both servers, correct every warning, and validate again. Then create the cluster with its
-    shared disks, add the file server, and move it to the other node as a test.
+    Task: Provide the file server FS1 on a two-node cluster with its shared disks, as specified in “Names and
+    addresses”. For acceptance, FS1 must come online on the other node in a planned move.
   - >-
-    Advice: Check each name and address before you press Enter. To correct a mistake, run `Remove-Cluster` and
-    create the cluster again. Do so before you add the file server, because removing the cluster also removes
-    its roles.
+    Advice: Validate both servers, correct every warning, and validate again. Then create the cluster and add
+    the file server. Check each name and address before you press Enter. To correct a mistake, run
+    `Remove-Cluster` and create the cluster again. Do so before you add the file server, because removing the
+    cluster also removes its roles.
   - >-
     Tools: Select a server’s screen to use PowerShell. You need `Test-Cluster`, `New-Cluster`,
     `Add-ClusterFileServerRole` and `Move-ClusterGroup`. The Tab key completes names, and `Get-Help` explains

@@ -14,12 +14,15 @@ briefing:
     Stimme eines Knotens, `DynamicWeight` zeigt, ob sie gerade zählt. Ein Zeuge, also ein Datenträger, eine
     Dateifreigabe oder ein Cloudspeicherkonto, liefert stattdessen eine dritte Stimme.
   - >-
-    Aufgabe: Prüfen Sie die Stimmen, etwa mit `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, und
-    sagen Sie voraus, welcher Absturz den Cluster stoppt. Beobachten Sie beide Abstürze. Sie werden Ihnen
-    nicht angelastet. Fügen Sie dann mit dem Quorum-Assistenten oder `Set-ClusterQuorum` einen Zeugen hinzu.
-    Danach fällt ein Knoten wirklich aus, und Sie müssen ihn wieder in Betrieb nehmen.
+    Aufgabe: Lassen Sie die Übung ablaufen. Die beiden Abstürze werden Ihnen nicht angelastet. Der Cluster
+    benötigt einen funktionierenden Zeugen, damit er den Verlust jedes der beiden Knoten übersteht. Danach
+    fällt ein Knoten wirklich aus, und Sie müssen die volle Redundanz wiederherstellen.
   - >-
-    Tools: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
+    Hinweise: Prüfen Sie die Stimmen, etwa mit `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, und
+    sagen Sie voraus, welcher Absturz den Cluster stoppt. Beobachten Sie beide Abstürze. Fügen Sie dann mit
+    dem Quorum-Assistenten oder `Set-ClusterQuorum` einen Zeugen hinzu.
+  - >-
+    Hinweis: Wählen Sie den Bildschirm eines Servers, um PowerShell zu verwenden. Die Tabulatortaste
     vervollständigt Namen, und `Get-Help` erklärt jedes Cmdlet. Auch der Failovercluster-Manager auf PC-ADMIN
     zeigt unter „Knoten“ die Stimmen und hat einen Quorum-Assistenten.
 information:

@@ -11,10 +11,13 @@ briefing:
     `DynamicWeight` shows whether that vote counts now. A witness is a disk, file share or cloud storage
     account that provides a third vote instead.
   - >-
-    Task: Check the votes, for example with `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, and
-    predict which crash will stop the cluster. Watch both crashes, which do not count against you. Then add a
-    witness, with the quorum wizard or `Set-ClusterQuorum`. A real failure will follow, after which you must
-    return the failed node to the cluster.
+    Task: Let the drill run, because its crashes do not count against you. The cluster needs a working
+    witness, so that it survives the loss of either node. A real failure will follow, after which you must
+    restore full redundancy.
+  - >-
+    Advice: Check the votes, for example with `Get-ClusterNode | ft Name,State,NodeWeight,DynamicWeight`, and
+    predict which crash will stop the cluster. Watch both crashes. Then add a witness, with the quorum wizard
+    or `Set-ClusterQuorum`.
   - >-
     Tools: Select a server’s screen to use PowerShell. The Tab key completes names, and `Get-Help` explains
     each cmdlet. Failover Cluster Manager on PC-ADMIN also shows the votes, under Nodes, and has a quorum

@@ -17,7 +17,7 @@ briefing:
     fortsetzen. Jedes Verschieben unterbricht die Benutzer kurz. Überlegen Sie daher, mit welchem Knoten Sie
     beginnen.
   - >-
-    Tools: Verwenden Sie in PowerShell `Suspend-ClusterNode -Drain`, `Restart-Computer` und
+    Hinweis: Verwenden Sie in PowerShell `Suspend-ClusterNode -Drain`, `Restart-Computer` und
     `Resume-ClusterNode`. Mit `-Wait` meldet der Rollenausgleich, wenn eine Rolle nicht wechseln kann. Führen
     Sie `wusa` am Bildschirm des Knotens aus, den Sie aktualisieren. Ohne `/norestart` startet `wusa /quiet`
     den Knoten neu. Oder verwenden Sie im Failovercluster-Manager auf PC-ADMIN unter „Knoten“ die Befehle

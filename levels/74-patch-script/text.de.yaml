@@ -12,13 +12,17 @@ briefing:
     Konzept: Ein Wartungsskript muss prüfen, ob der Cluster einen Knoten entbehren kann, jeden Schritt
     abwarten, beim ersten Fehler abbrechen und jeden Knoten wieder in Betrieb nehmen.
   - >-
-    Aufgabe: Lesen und korrigieren Sie auf MGMT1 `C:\Scripts\Update-Nodes.ps1`, und führen Sie es aus. Bricht
+    Aufgabe: Bis 22:00 Uhr müssen alle drei Knoten das Update haben und wieder in Betrieb sein. Unterbrechen
+    Sie die Benutzer so wenig wie möglich. Wenn Sie das Skript verwenden, sind Sie für seine Wirkung
+    verantwortlich.
+  - >-
+    Hinweise: Lesen und korrigieren Sie auf MGMT1 `C:\Scripts\Update-Nodes.ps1`, und führen Sie es aus. Bricht
     es mit einem Fehler ab, beheben Sie die Ursache, und starten Sie es erneut. Aktualisierte Knoten
     überspringt es.
   - >-
-    Tools: In PowerShell bearbeiten Sie eine Datei mit `notepad`. Ein Skript starten Sie über seinen Pfad und
-    beenden es mit Strg+C.
-    MGMT1 ist kein Clusterknoten. Geben Sie daher bei jedem Cluster-Cmdlet `-Cluster FILECLUS` an.
+    Hinweis: In PowerShell bearbeiten Sie eine Datei mit `notepad`. Ein Skript starten Sie über seinen Pfad
+    und beenden es mit Strg+C. MGMT1 ist kein Clusterknoten. Geben Sie daher bei jedem Cluster-Cmdlet
+    `-Cluster FILECLUS` an.
 information:
   - label: Skript auf MGMT1
     value: C:\Scripts\Update-Nodes.ps1

@@ -10,8 +10,11 @@ briefing:
     Concept: A maintenance script must check that the cluster can spare a node, wait for each step, stop at
     the first error, and return each node to service.
   - >-
-    Task: On MGMT1, read `C:\Scripts\Update-Nodes.ps1`, correct it, and run it. If it stops with an error, fix
-    the cause and run it again. It skips nodes that have the update.
+    Task: By 10:00 PM, all three nodes must have the update and be back in service. Interrupt the users as
+    little as possible. If you use the script, you are responsible for what it does.
+  - >-
+    Advice: On MGMT1, read `C:\Scripts\Update-Nodes.ps1`, correct it, and run it. If it stops with an error,
+    fix the cause and run it again. It skips nodes that have the update.
   - >-
     Tools: In PowerShell, `notepad` edits a file, a script’s path runs it, and Ctrl+C stops it. MGMT1 is not
     a cluster node, so add `-Cluster FILECLUS` to each cluster cmdlet.

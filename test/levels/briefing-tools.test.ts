@@ -176,7 +176,9 @@ describe.each(['en', 'de'] as const)('the briefing (%s)', (language) => {
       const needed = reference.flatMap(({ command }) =>
         withoutTool.includes(command.type) ? [] : findTool(command, available),
       );
-      const paragraph = texts[language]?.briefing.find((one) => one.startsWith('Tools: ')) ?? '';
+      // The German paragraph is in the same position, but has no label of its own.
+      const index = texts['en']?.briefing.findIndex((one) => one.startsWith('Tools: ')) ?? -1;
+      const paragraph = texts[language]?.briefing[index] ?? '';
       const named = Object.entries(tools).flatMap(([id, names]) =>
         paragraph.includes(` ${names[language]}`) ? id : [],
       );
