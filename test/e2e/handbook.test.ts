@@ -19,13 +19,21 @@ async function open(hash: string): Promise<Page> {
 const waitForTopic = (page: Page, name: string) =>
   page.getByRole('article', { name, exact: true }).locator('h2:focus').waitFor();
 
+/** Waits until a topic is open at an entry, which has focus and is in view. */
+async function waitForEntry(page: Page, topic: string | RegExp, heading: string): Promise<void> {
+  const entry = page.getByRole('article', { name: topic }).locator('dt:focus', { hasText: heading });
+  const top = async () => (await entry.boundingBox())?.y;
+  await expect.poll(top).toBeGreaterThan(0);
+  await expect.poll(top).toBeLessThan(page.viewportSize()?.height ?? 0);
+}
+
 it('a search result opens a topic whose exercise links back to it', async () => {
   const page = await sharedDesktopPage('#/course');
   await page.getByRole('link', { name: 'Handbook', exact: true }).click();
   await page.getByRole('searchbox', { name: 'Search' }).fill('1049');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await waitForTopic(page, 'IP address and network name');
+  await waitForEntry(page, 'IP address and network name', 'ClusSvc 1049');
   await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
   const figures = () => page.getByRole('banner').textContent();
   await page.getByRole('button', { name: 'Run: 1.' }).waitFor();
@@ -49,12 +57,18 @@ it('search finds symptoms, commands and error codes, and labels modern commands'
   await first.getByText('Modern versions').waitFor();
   await search.fill('error 1326');
   await first.getByText(/the password is incorrect/).waitFor();
+  // The second search leads to a different entry on the page that is already open.
+  for (const code of ['1722', '5']) {
+    await search.fill(`error ${code}`);
+    await first.getByRole('link').click();
+    await waitForEntry(page, /error codes/i, `${code} (0x`);
+  }
   await search.fill("node won't join");
   await first.getByRole('link').press('Enter');
   await waitForTopic(page, 'A node does not join the cluster');
   await search.fill('w32tm');
   await first.getByRole('link').press('Enter');
-  await waitForTopic(page, 'Command reference');
+  await waitForEntry(page, 'Command reference', 'w32tm');
   await page.getByText('Syntax of w32tm').press('Enter');
   await page.getByRole('article').getByText('W32TM /RESYNC').waitFor();
   expect(pageProblems(page)).toEqual([]);

@@ -8,7 +8,7 @@ import { GlossaryArticle, TermList } from './glossary-article.tsx';
 import { HandbookArticle } from './handbook-article.tsx';
 import { type LinkTarget, PageLink } from './page-link.tsx';
 import { handbookPages } from './pages.ts';
-import { buildSearchIndex, searchHandbook } from './search.ts';
+import { buildSearchIndex, type SearchHit, searchHandbook } from './search.ts';
 import './handbook.css';
 
 /** Limits the definitions above the search results, so that the pages stay in view. */
@@ -31,14 +31,21 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
     ...(count > 0 ? [t('count', { count })] : []),
   ];
   const root = useRef<HTMLDivElement>(null);
+  /** The entry of the search result whose page is being opened. */
+  const pendingEntry = useRef<string>(undefined);
   useEffect(() => {
     if (shown === undefined) return;
     // Wait one frame, because a dialog must be open before its content can receive focus.
-    const frame = requestAnimationFrame(() =>
-      root.current?.querySelector<HTMLElement>('article h2')?.focus(),
-    );
+    const frame = requestAnimationFrame(() => {
+      focusArticle(root.current, pendingEntry.current);
+      pendingEntry.current = undefined;
+    });
     return () => cancelAnimationFrame(frame);
   }, [shown]);
+  const openHit = ({ id, entry }: SearchHit) => {
+    if (id === shown) focusArticle(root.current, entry);
+    else pendingEntry.current = entry;
+  };
   return (
     <div className="handbook-book" ref={root} data-page={shown}>
       <search className="handbook-search">
@@ -55,11 +62,11 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
         <TermList terms={terms} />
         {hits !== null && (
           <ul>
-            {hits.map(({ id, sentence, isModern }) => (
-              <li key={id}>
-                <PageLink id={id} isCurrent={id === page} />
+            {hits.map((hit) => (
+              <li key={hit.id}>
+                <PageLink id={hit.id} isCurrent={hit.id === page} onOpen={() => openHit(hit)} />
                 <p className="handbook-aside">
-                  {isModern && <strong className="handbook-modern">{t('modern')}</strong>} {sentence}
+                  {hit.isModern && <strong className="handbook-modern">{t('modern')}</strong>} {hit.sentence}
                 </p>
               </li>
             ))}
@@ -72,6 +79,14 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
       {hits === null && <Contents current={shown} />}
     </div>
   );
+}
+
+/** Moves the focus to the reference entry with this heading, or else to the page's title. */
+function focusArticle(root: HTMLElement | null, heading: string | undefined): void {
+  const entries = [...(root?.querySelectorAll<HTMLElement>('article dt') ?? [])];
+  const entry = entries.find(({ textContent }) => textContent === heading);
+  (entry ?? root?.querySelector<HTMLElement>('article h2'))?.focus();
+  entry?.parentElement?.scrollIntoView({ block: 'center' });
 }
 
 const sections = [...new Set(handbookPages.map(({ section }) => section))];

@@ -13,9 +13,12 @@ export const PageNavigationContext = createContext<((page: LinkTarget) => void) 
 export function PageLink({
   id,
   isCurrent = false,
+  onOpen,
 }: {
   readonly id: LinkTarget;
   readonly isCurrent?: boolean;
+  /** Called when the link is followed in this tab. */
+  readonly onOpen?: () => void;
 }) {
   const { t } = useTranslation(['handbook', 'glossary']);
   const openPage = use(PageNavigationContext);
@@ -25,7 +28,9 @@ export function PageLink({
       href={hrefOf({ screen: 'handbook', page: id })}
       aria-current={isCurrent ? 'page' : undefined}
       onClick={(event) => {
-        if (openPage === null || event.ctrlKey || event.metaKey || event.shiftKey) return;
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        onOpen?.();
+        if (openPage === null) return;
         event.preventDefault();
         openPage(id);
       }}

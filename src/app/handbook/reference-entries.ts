@@ -11,6 +11,7 @@ import type { PageId } from './pages.ts';
 
 /** An event, command or error code that a page explains. Entries are generated from the simulator's lists. */
 export interface ReferenceEntry {
+  readonly kind: 'event' | 'command' | 'error';
   /** The IDs or names under which search finds the entry. */
   readonly names: readonly string[];
   readonly heading: string;
@@ -21,23 +22,31 @@ export interface ReferenceEntry {
 
 /** Returns the events that link to a page, each with its meaning and the recommended action. */
 export function listEventEntries(page: PageId, translate: Translate): readonly ReferenceEntry[] {
-  const current = listCurrentEventsForPage(page).map((key) => ({
-    names: [key.slice(key.lastIndexOf(' ') + 1), key],
-    heading: `${key}: ${translate(`event-reference:current.${key}.title`, {})}`,
-    text: explainCurrentEvent(key, translate),
-  }));
+  const current = listCurrentEventsForPage(page).map(
+    (key): ReferenceEntry => ({
+      kind: 'event',
+      names: [key.slice(key.lastIndexOf(' ') + 1), key],
+      heading: `${key}: ${translate(`event-reference:current.${key}.title`, {})}`,
+      text: explainCurrentEvent(key, translate),
+    }),
+  );
   const entries = listReferencedEvents()
     .filter(({ key }) => getPageForHelpTopic({ kind: 'event', id: key }) === page)
-    .map(({ key, source, eventId }) => {
+    .map(({ key, source, eventId }): ReferenceEntry => {
       const { title = '', advice = '' } =
         describeWindowsEvent({ source, eventId, params: {} }, translate) ?? {};
       const meaning = explainWindowsEvent({ source, eventId }, translate);
-      return { names: [String(eventId), key], heading: `${key}: ${title}`, text: `${meaning} ${advice}` };
+      return {
+        kind: 'event',
+        names: [String(eventId), key],
+        heading: `${key}: ${title}`,
+        text: `${meaning} ${advice}`,
+      };
     });
   return [...entries, ...current];
 }
 
-/** The codes that events and programs show only in hexadecimal. */
+/** The codes that events and programs show in hexadecimal. An exit code shows them in decimal. */
 const hresults: Readonly<Record<keyof Resources['event-reference']['hresult'], true>> = {
   '0x80004005': true,
   '0x80040a02': true,
@@ -61,6 +70,7 @@ const listDatabaseErrors = (page: PageId, translate: Translate): readonly Refere
   Object.entries(jetErrors)
     .filter(([name]) => (pageByDatabaseError[name] ?? 'database-repair') === page)
     .map(([name, code]) => ({
+      kind: 'error',
       names: [String(code), `JET_err${name}`],
       heading: `${code} (JET_err${name})`,
       text: translate(`event-reference:database.${name}`, {}),
@@ -71,6 +81,7 @@ export function listReferenceEntries(page: PageId, translate: Translate): readon
   const hasMessage = (key: string) => translate(key, { defaultValue: '' }) !== '';
   if (page === 'commands')
     return listProgramDescriptions(hasMessage).map(({ names, summary, syntax }) => ({
+      kind: 'command',
       names: names.flatMap((name) => [name, `${name}.exe`]),
       heading: names.join(', '),
       text: translate(summary, {}),
@@ -79,19 +90,23 @@ export function listReferenceEntries(page: PageId, translate: Translate): readon
         : { syntax: syntax.map((key) => translate(key, sampleNames)).join('\n\n') }),
     }));
   if (page !== 'error-codes') return listDatabaseErrors(page, translate);
-  const windowsErrors = windowsErrorCodes.map((code) => {
+  const windowsErrors = windowsErrorCodes.map((code): ReferenceEntry => {
     const hex = code.toString(16);
     return {
+      kind: 'error',
       names: [String(code), `0x${hex}`, `0x${hex.padStart(8, '0')}`, `0x8007${hex.padStart(4, '0')}`],
       heading: `${code} (0x${hex})`,
       text: translate(`consoles-prompt:line.error.e${code}`, {}),
     };
   });
-  const others = Object.keys(hresults).map((code) => ({
-    names: [code],
-    heading: code,
-    text: translate(`event-reference:hresult.${code}`, {}),
-  }));
+  const others = Object.keys(hresults).map(
+    (code): ReferenceEntry => ({
+      kind: 'error',
+      names: [code, String(Number(code))],
+      heading: code,
+      text: translate(`event-reference:hresult.${code}`, {}),
+    }),
+  );
   return [...windowsErrors, ...others];
 }
 

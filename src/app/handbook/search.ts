@@ -1,7 +1,12 @@
 import type { Translate } from '#i18n';
 import { normalizeText } from '../shell/normalize-text.ts';
 import { handbookPages, type PageId } from './pages.ts';
-import { listEventEntries, listReferenceEntries, listSymptoms } from './reference-entries.ts';
+import {
+  listEventEntries,
+  listReferenceEntries,
+  listSymptoms,
+  type ReferenceEntry,
+} from './reference-entries.ts';
 
 /** A matching page and the sentence that contains the most search terms. */
 export interface SearchHit {
@@ -9,12 +14,15 @@ export interface SearchHit {
   readonly sentence: string;
   /** Whether the sentence describes current product versions instead of the simulated ones. */
   readonly isModern: boolean;
+  /** The heading of the reference entry that is quoted, at which the page opens. */
+  readonly entry?: string | undefined;
 }
 
 /** A sentence or reference entry that a result can quote. `text` and `names` are normalized. */
-interface Passage extends Omit<SearchHit, 'id'> {
+interface Passage extends Pick<SearchHit, 'sentence' | 'isModern'> {
   readonly text: string;
   readonly names: readonly string[];
+  readonly reference?: ReferenceEntry;
 }
 
 interface IndexedPage {
@@ -65,23 +73,48 @@ export function buildSearchIndex(translate: Translate): SearchIndex {
       terms: (spellings.match(/\*\*[^*]+\*\*/g) ?? []).map(normalizeText),
       text: normalizeText(`${title} ${spellings}`),
       sentences: [...toPassages(splitSentences(body), false), ...toPassages(splitSentences(today), true)],
-      entries: entries.map(({ names, heading, text, syntax = '' }) => ({
-        sentence: `${heading} · ${text}`,
-        isModern: false,
-        text: normalizeText(`${heading} ${text} ${syntax}`),
-        names: names.map(normalizeText),
-      })),
+      entries: entries.map(toEntryPassage),
       symptoms: toPassages(listSymptoms(id, translate), false),
     };
   });
   return { pages, fillers: new Set(normalizeText(translate('handbook:searchFillers', {})).split(' ')) };
 }
 
+/** Searches the handbook. If the query names an error code or an event ID, its entry comes first. */
+export function searchHandbook(query: string, index: SearchIndex): readonly SearchHit[] {
+  const codes = findCodeEntries(query, index.pages);
+  const others = searchText(query, index).filter(({ id }) => codes.every((hit) => hit.id !== id));
+  return [...codes, ...others];
+}
+
+/** Matches "event ID 5", "System error 5 has occurred", "Fehlercode: 5" and a negative number on its own. */
+const CODE_IN_QUERY =
+  /(?:(?<event>event|ereignis)(?:[ -]?id)?|error|fehler|code|status|^\s*(?=-))[\s:#]*(?<code>-?\d\w*)/i;
+
+/** Events, Windows errors and database errors share numbers, so the preceding word and the sign decide. */
+function findCodeEntries(query: string, pages: readonly IndexedPage[]): readonly SearchHit[] {
+  const { event, code = '' } = CODE_IN_QUERY.exec(query)?.groups ?? {};
+  const kind = event === undefined ? 'error' : 'event';
+  return pages.flatMap(({ id, entries }) => {
+    const found = entries.find(
+      ({ reference }) => reference?.kind === kind && reference.names.includes(code.toLowerCase()),
+    );
+    return found === undefined ? [] : toHit(id, found);
+  });
+}
+
+const toHit = (id: PageId, passage: Passage | undefined): SearchHit => ({
+  id,
+  sentence: passage?.sentence ?? '',
+  isModern: passage?.isModern ?? false,
+  entry: passage?.reference?.heading,
+});
+
 /**
  * Returns the pages that contain every search term, and the guides for a described symptom. If there are none,
  * the search is repeated without filler words, and then with most of a symptom's words instead of all.
  */
-export function searchHandbook(query: string, { pages, fillers }: SearchIndex): readonly SearchHit[] {
+function searchText(query: string, { pages, fillers }: SearchIndex): readonly SearchHit[] {
   const keywords = normalizeText(query.replace(/\p{L}+n['’]t\b|['’](s|re|ve|ll)\b/giu, ' '))
     .split(' ')
     .filter((word) => word !== '' && !fillers.has(word));
@@ -123,10 +156,9 @@ function matchPage(page: IndexedPage, typed: string, symptom: SymptomMatch | nul
   const kind = matchOrder.find((one) => matches[one]);
   if (kind === undefined) return null;
   const quoted = kind === 'symptom' ? symptom?.passage : named;
-  const { sentence = '', isModern = false } =
-    quoted ?? (isInProse ? bestPassage(page.sentences, words) : entry) ?? {};
+  const passage = quoted ?? (isInProse ? bestPassage(page.sentences, words) : entry);
   const rank = matchOrder.indexOf(kind) + (kind === 'symptom' ? (symptom?.distance ?? 0) : 0);
-  return { hit: { id: page.id, sentence, isModern }, rank };
+  return { hit: toHit(page.id, passage), rank };
 }
 
 interface SymptomMatch {
@@ -161,6 +193,17 @@ function withWordBoundaries(word: string): string {
 
 function bestPassage(passages: readonly Passage[], words: readonly string[]): Passage | undefined {
   return passages.toSorted((a, b) => countMatches(b.text, words) - countMatches(a.text, words))[0];
+}
+
+function toEntryPassage(reference: ReferenceEntry): Passage {
+  const { names, heading, text, syntax = '' } = reference;
+  return {
+    sentence: `${heading} · ${text}`,
+    isModern: false,
+    text: normalizeText(`${heading} ${text} ${syntax}`),
+    names: names.map(normalizeText),
+    reference,
+  };
 }
 
 function toPassages(sentences: readonly string[], isModern: boolean): readonly Passage[] {

@@ -78,4 +78,27 @@ describe.each(translatedLanguageIds)('the explanations in %s', (language) => {
     const isExplained = (code: string) => findEntries(code).some(({ heading }) => heading.startsWith(code));
     expect([...codes].filter((code) => !isExplained(code))).toEqual([]);
   });
+
+  it('cover the exit codes that a log shows in decimal', () => {
+    const codes = simulatedText.match(/(?<=exit code )\d{10}/gi) ?? [];
+    expect(codes).not.toEqual([]);
+    expect(codes.filter((code) => findEntries(code).length === 0)).toEqual([]);
+  });
+
+  const findFirstEntry = (query: string) => searchHandbook(query, index)[0]?.entry;
+
+  it('start with the error if the query names an error', () => {
+    for (const code of windowsErrorCodes)
+      for (const query of [`error ${code}`, `Fehlercode: ${code}`, `System error ${code} has occurred.`])
+        expect(findFirstEntry(query), query).toBe(`${code} (0x${code.toString(16)})`);
+    for (const [name, code] of Object.entries(jetErrors))
+      for (const query of [`${code}`, `error ${code}`])
+        expect(findFirstEntry(query), query).toBe(`${code} (JET_err${name})`);
+  });
+
+  it('start with the event if the query names an event', () => {
+    for (const eventId of new Set([...headers, ...currentEvents].map((header) => header.eventId)))
+      for (const query of [`event ${eventId}`, `Ereignis-ID ${eventId}`, `event ${eventId}, error 5`])
+        expect(findFirstEntry(query), query).toContain(` ${eventId}: `);
+  });
 });
