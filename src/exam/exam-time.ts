@@ -32,7 +32,9 @@ export function advanceTimerAndApplyAction(
   const usedMs = Math.min(getTimeLimitMs(exam), Math.max(current.usedMs, time.usedMs));
   const done = usedMs === getTimeLimitMs(exam) ? ({ act: 'finish' } as const) : action;
   const sitting = done === null ? current.sitting : applyExamAction(current.sitting, done, usedMs);
-  return { sitting, usedMs, seenAt: time.seenAt };
+  // An exam that expired while the candidate was away ended at its time limit, not on their return.
+  const expiredAt = time.seenAt - Math.max(0, time.usedMs - usedMs);
+  return { sitting, usedMs, seenAt: Math.min(time.seenAt, Math.max(current.seenAt, expiredAt)) };
 }
 
 /** The number of attempts remaining. If it is 0, `againAt` is when the next attempt becomes available. */

@@ -52,8 +52,14 @@ it('passing an exam by keyboard earns a certificate', async () => {
   await waitForPictures(page);
   await page.getByRole('checkbox', { name: 'Show only tasks where you lost points (1)' }).press('Space');
   expect(await page.getByText(/^Task \d+$/).allTextContents()).toEqual(['Task 2']);
+  const keys = page.locator('.exam-review [data-state]');
+  expect(await keys.count()).toBe(0);
+  await page.getByRole('button', { name: 'Show answer' }).press('Enter');
+  await keys.first().waitFor();
   await page.getByRole('link', { name: 'Practice certificate' }).press('Enter');
   await page.getByLabel('Name on certificate').fill('Ada Lovelace');
+  await page.reload();
+  await page.locator('.certificate').getByText('Ada Lovelace').waitFor();
   expect(await findScreenProblems(page, 'certificate')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
 });

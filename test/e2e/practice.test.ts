@@ -7,6 +7,18 @@ import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const SHORT_WINDOW = 480;
 
+it('a selected wrong answer has the color of an error on every edge', async () => {
+  const item = readQuestionBank().items.find(({ kind }) => kind === 'single') ?? expect.fail();
+  const wrong = item.options.find(({ isRight }) => !isRight)?.id;
+  const page = await sharedGamePage(`#/practice/question/${item.id}/1/${wrong}`);
+  const [border, alarm] = await page.locator('.question-option[data-state=wrong]').evaluate((option) => {
+    option.style.color = 'var(--s-alarm)';
+    const { borderColor, color } = getComputedStyle(option);
+    return [borderColor, color];
+  });
+  expect(border).toBe(alarm);
+});
+
 it('practice questions are answered by keyboard, explained and scheduled for review', async () => {
   const page = await sharedGamePage('#/course');
   await page.getByRole('link', { name: 'Practice', exact: true }).click();

@@ -20,7 +20,10 @@ it('the first goal leads to a next step, the gaps, and an exam with tasks in the
   expect(await firstSection.textContent()).toBe('Next step');
   await page.getByRole('main').locator('[data-kind=primary]').press('Enter');
   await page.waitForURL(/#\/practice\/question\/.*\/server-plus\.racks$/);
-  await page.goBack();
+  await press(page, 'End practice');
+  await press(page, 'Practice: All questions for this exam');
+  await page.waitForURL(/#\/practice\/question\/.*\/server-plus$/);
+  await press(page, 'End practice');
   await page.getByRole('heading', { name: /^Not covered: \d+ of \d+/ }).waitFor();
   expect(await page.getByRole('main').textContent()).not.toMatch(/Microsoft/);
   expect(await page.locator('.task-links a').count()).toBe(4);

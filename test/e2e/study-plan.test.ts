@@ -66,6 +66,17 @@ it('a newcomer takes the placement test, gets a study plan and moves it to anoth
   expect(pageProblems(other)).toEqual([]);
 });
 
+it('a double-click skips only one question', async () => {
+  const page = await sharedGamePage('#/practice/study/placement');
+  await button(page, 'Start test').click();
+  // The button moves with the length of the question, so the second click is sent to it directly.
+  await button(page, 'I don’t know').click();
+  await page.getByText('Question 2 of').waitFor();
+  await button(page, 'I don’t know').dispatchEvent('click', { detail: 2 });
+  await button(page, 'Back').click();
+  await page.getByText('Question 1 of').waitFor();
+});
+
 it('a solo learner takes the pretest after the first failover, and sees the gain after the posttest', async () => {
   const page = await sharedGamePage('#/practice');
   await link(page, 'Measure your learning').press('Enter');
@@ -131,8 +142,15 @@ it('a custom quiz shows live counts, survives a reload and feeds the readiness p
 it('a blank practice exam appears on the readiness page that its result links to', async () => {
   const page = await sharedGamePage('#/exams');
   const notice = page.getByRole('note').getByText('Microsoft has retired exams');
+  await link(page, 'Open: Cluster fundamentals').waitFor();
+  expect(await page.getByRole('heading', { level: 3 }).allTextContents()).toEqual([
+    'Server+ lab supplement',
+    'Cluster fundamentals',
+  ]);
+  await heading(page, 'Retired Microsoft exams').click();
   await notice.waitFor();
-  expect(await page.getByRole('heading', { level: 3 }).first().textContent()).toBe('Server+ lab supplement');
+  await link(page, 'Open: Exchange clustering').waitFor();
+  expect(await findScreenProblems(page, 'retired exams')).toEqual([]);
   await link(page, 'Open: Cluster fundamentals').click();
   await button(page, 'Start exam').waitFor();
   await notice.waitFor();
@@ -144,6 +162,8 @@ it('a blank practice exam appears on the readiness page that its result links to
   await heading(page, 'Not started').waitFor();
   await notice.waitFor();
   await page.getByText('Behavior specific to Windows 2000').waitFor();
+  await link(page, 'Back to practice').click();
+  await page.getByText(`16 due, ${items.length - 16} new, 0 scheduled`).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 

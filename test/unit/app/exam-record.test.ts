@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createExamAttempt, getTimeLimitMs } from '#exam';
+import { createExamAttempt, getElapsedOnResume, getTimeLimitMs } from '#exam';
 import {
   advanceExamRecord,
   type ExamRecord,
+  hasExpired,
   parseExamRecord,
   startAttempt,
 } from '../../../src/app/study/exam/exam-record.ts';
@@ -50,6 +51,22 @@ describe('stored exam record', () => {
     expect(late.running?.sitting.finishedAt).toBe(getTimeLimitMs(exam));
     expect(late.running?.sitting.tasks[0]).toMatchObject({ answer: ['x'] });
     expect(advanceExamRecord(late, exam, { usedMs: 32 * MINUTE, seenAt: 3 }, null)).toBe(late);
+  });
+});
+
+describe('an exam that expires while the candidate is away', () => {
+  const running = startedRecord.running ?? expect.fail();
+
+  it('has expired at its time limit, unless its timer pauses', () => {
+    expect(hasExpired(running, exam, 28 * MINUTE - 1)).toBe(false);
+    expect(hasExpired(running, exam, 28 * MINUTE)).toBe(true);
+    expect(hasExpired(running, { ...exam, saveAndReturn: true }, 9000 * MINUTE)).toBe(false);
+  });
+
+  it('is dated at its time limit', () => {
+    const seenAt = 9000 * MINUTE;
+    const time = { usedMs: getElapsedOnResume(running, seenAt, exam), seenAt };
+    expect(advanceExamRecord(startedRecord, exam, time, null).running?.seenAt).toBe(28 * MINUTE);
   });
 });
 

@@ -28,6 +28,7 @@ import {
   selectSteps,
 } from '../../../src/app/platform/progress/learning-path.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
+import { isTaughtInModule } from '../../../src/app/platform/progress/module-questions.ts';
 import { recommendNextLevel } from '../../../src/app/platform/progress/next-level.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
 import { suggestStartingModule } from '../../../src/app/platform/progress/starting-module.ts';
@@ -297,6 +298,21 @@ describe('the placement test', () => {
   it('suggests the earliest module with a missed topic', () => {
     const answers = [...correct, ...missed('20-glass-doors'), ...missed('13-majority-over-two-sites')];
     expect(suggestStartingModule(answers)).toMatchObject({ module: { id: 'quorum' }, reason: 'firstGap' });
+  });
+
+  const suggestFor = (item: (typeof stock.items)[number]) =>
+    suggestStartingModule([...correct, { item, outcome: 'incorrect' }]).module ?? expect.fail();
+
+  it('suggests the hardware module for a missed iSCSI question, although its lab comes later', () => {
+    const item = stock.items.find(({ id }) => id === '223-iscsi-disks-gone-after-restart') ?? expect.fail();
+    expect(suggestFor(item).id).toBe('hardware');
+  });
+
+  it('never skips a module that practices a missed question', () => {
+    const skipping = stock.items.filter((item) =>
+      moduleIndex.slice(0, moduleIndex.indexOf(suggestFor(item))).some((one) => isTaughtInModule(item, one)),
+    );
+    expect(skipping.map(({ id }) => id)).toEqual([]);
   });
 
   it('never skips the troubleshooting modules', () => {

@@ -3,7 +3,7 @@ import { coreCourse, moduleIndex } from 'virtual:learning-path';
 import { practicePagesByModule } from 'virtual:learning-path/practice-pages';
 import { expect, it } from 'vitest';
 import { listModuleQuestions } from '../../../src/app/classroom/instructor/course/module-questions.ts';
-import { isTaughtInModule } from '../../../src/app/study/practice/module-questions.ts';
+import { isTaughtInModule } from '../../../src/app/platform/progress/module-questions.ts';
 import { buildQuizBank, listBuiltInQuizQuestions, type QuizSource } from '../../../src/server/course/quiz.ts';
 
 const QUIZ_LENGTH = 5;

@@ -19,6 +19,11 @@ import {
 import { LABS_BY_PAGE } from '../../../src/app/platform/progress/labs-by-page.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
 import { assessQuestion, assessReadiness } from '../../../src/app/platform/progress/readiness.ts';
+import {
+  getReviewQueue,
+  parseReviewSchedule,
+  recordReview,
+} from '../../../src/app/platform/progress/review-schedule.ts';
 import { createQuestions, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const withPage = (index: number) => ({
@@ -63,6 +68,8 @@ function takeExam(history: AnswerHistory, given: readonly string[], day: number,
   const evidence = createExamEvidence(exam, from, { begunAt: START, finishedAt, sitting, rooms: {}, result });
   return recordExamReview(history, evidence, from.items, finishedAt);
 }
+
+const listAsked = ({ exams }: AnswerHistory) => exams.flatMap(({ questions }) => questions);
 
 const allCorrect = answer(emptyHistory, bank.items, 'correct');
 
@@ -123,13 +130,15 @@ describe('careless study', () => {
   it('does not count blank exam questions as answered, even if an earlier release stored them as skipped', () => {
     const blank = takeExam(emptyHistory, [], 0);
     expect(assess(blank)).toMatchObject({ answered: 0, lastAnsweredAt: null, attempts: [{ points: 0 }] });
-    const stored = JSON.parse(JSON.stringify(blank).replaceAll('revealed', 'skipped'));
-    expect(assess(parseAnswerHistory(stored)).answered).toBe(0);
+    const skipped = listAsked(blank).map((id) => [id, [{ at: START, outcome: 'skipped' }]]);
+    expect(assess(parseAnswerHistory({ ...blank, questions: Object.fromEntries(skipped) })).answered).toBe(0);
     expect(assess(parseAnswerHistory(answer(blank, run, 'skipped', 1))).answered).toBe(run.length);
   });
 
   it('gives no credit for reading the keys of a blank exam and retaking it', () => {
-    const { objectives, answered } = assess(takeExam(takeExam(emptyHistory, [], 0), ['a'], 1));
+    const blank = takeExam(emptyHistory, [], 0);
+    const read = recordRevealedKeys(blank, listAsked(blank), START);
+    const { objectives, answered } = assess(takeExam(read, ['a'], 1));
     expect([answered, ...objectives.map(({ score }) => score)]).toEqual([10, 0, 0]);
   });
 
@@ -178,6 +187,29 @@ describe('thorough study', () => {
     const relearned = answer(answer(missed, run, 'correct', 3), run, 'correct', 10);
     expect(assess(relearned).objectives[0]).toMatchObject({ rating: 'strong', relearning: 0 });
   });
+
+  it('earns full credit for blank exam questions whose keys were not requested', () => {
+    const history = answer(takeExam(emptyHistory, [], 0), bank.items, 'correct', 0.01);
+    expect(assess(history).objectives.map(({ score }) => score)).toEqual([1, 1]);
+  });
+
+  it.each([10, 60, 24 * 60])(
+    'gains credit from each spaced review when checking every %i minutes',
+    (minutes) => {
+      let [history, schedule] = [emptyHistory, parseReviewSchedule(null)];
+      const credits: (number | undefined)[] = [];
+      for (let at = START; credits.length < 4; at += minutes * 60_000) {
+        const { due, fresh } = getReviewQueue(run.slice(0, 1), schedule, new Date(at));
+        for (const { id } of [...due, ...fresh]) {
+          const isCorrect = credits.length > 0;
+          history = recordAnswerEvent(history, id, isCorrect ? 'correct' : 'incorrect', at);
+          schedule = recordReview(schedule, id, isCorrect, new Date(at));
+          credits.push(assessQuestion(history.questions[id] ?? [])?.credit);
+        }
+      }
+      expect(credits).toEqual([0, 0, 0.5, 1]);
+    },
+  );
 
   it('counts an exam once, however often its result is opened', () => {
     const once = takeExam(emptyHistory, ['a'], 0);

@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import type { ExamQuestion } from '#exam';
 import {
   getReviewQueue,
+  isReviewed,
   parseReviewSchedule,
+  queueForReview,
   recordReview,
 } from '../../../src/app/platform/progress/review-schedule.ts';
 
@@ -20,6 +22,15 @@ it('schedules a missed question sooner than a correctly answered one', () => {
   expect(status.due.map(({ id }) => id)).toEqual(['b']);
   expect(status.fresh.map(({ id }) => id)).toEqual(['c']);
   expect(status.known).toBe(1);
+});
+
+it('queues a question without counting an answer or changing an existing card', () => {
+  const now = new Date(2026, 0, 1);
+  const answered = recordReview(parseReviewSchedule(null), 'a', true, now);
+  const queued = queueForReview(queueForReview(answered, 'a', now), 'b', now);
+  const stored = parseReviewSchedule(JSON.parse(JSON.stringify(queued)));
+  expect(getReviewQueue(items, stored, now)).toMatchObject({ due: [{ id: 'b' }], known: 1 });
+  expect(items.map(({ id }) => isReviewed(stored, id))).toEqual([true, false, false]);
 });
 
 it('restores cards from JSON and discards invalid ones', () => {

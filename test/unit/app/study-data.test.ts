@@ -9,7 +9,7 @@ import {
   parseReviewSchedule,
   recordReview,
 } from '../../../src/app/platform/progress/review-schedule.ts';
-import { openSolvedTasks } from '../../../src/app/platform/progress/solved-tasks.ts';
+import { openSolvedTasks, recordSolvedExamTasks } from '../../../src/app/platform/progress/solved-tasks.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../../src/app/platform/store/key-value-store.ts';
 import { openStudyStores, recordAnswers } from '../../../src/app/study/practice/study-stores.ts';
 import { readJsonFixture } from '../../released/fixtures.ts';
@@ -123,4 +123,11 @@ it('makes the successor of a due retired question due, until it has its own card
   });
   const answered = recordReview(missed, 'run-1', true, later);
   expect(getReviewQueue(items, answered, later, successors)).toMatchObject({ due: [], known: 1 });
+});
+
+it('marks only the performance tasks with full credit in an exam as solved', async () => {
+  const storage = await study('earlier');
+  const rooms = { 'task-solved': 100, 'task-failed': 0, 'task-earlier': 100, '01-first-cluster': 100 };
+  await recordSolvedExamTasks(storage, { rooms });
+  expect((await openSolvedTasks(storage)).get()).toEqual(['task-earlier', 'task-solved']);
 });

@@ -133,7 +133,10 @@ export function recordRevealedKeys(
     .reduce((before, id) => recordAnswerEvent(before, id, 'revealed', now), history);
 }
 
-/** Records an exam whose review is on display. Recording it again replaces its answers and its result. */
+/**
+ * Records an exam whose review is on display. Recording it again replaces its answers and its result. A blank
+ * question gets no event: the candidate might not have opened it, and the review shows its key only on request.
+ */
 export function recordExamReview(
   history: AnswerHistory,
   evidence: ExamEvidence,
@@ -144,20 +147,26 @@ export function recordExamReview(
   if (items.some(({ form }) => form !== undefined)) return history;
   const { exam, finishedAt, result, sitting } = evidence;
   const withdrawn = listWithdrawnTasks(evidence);
-  const answers = sitting.tasks.flatMap((task) => {
+  const asked = sitting.tasks.flatMap((task) => {
     const item = items.find(({ id }) => id === task.id);
-    if (task.kind !== 'item' || item === undefined) return [];
-    // The candidate might not have opened a blank question, so it does not count toward readiness.
-    const isCounted = task.answer.length > 0 && !withdrawn.includes(task.id);
-    const outcome = isCounted ? getAnswerGrade(item, task.answer) : 'revealed';
-    return [[task.id, [{ at: finishedAt, outcome }]] as const];
+    return task.kind === 'item' && item !== undefined ? [{ item, answer: task.answer }] : [];
   });
-  const questions = answers.map(([id]) => id);
+  const answers = asked
+    .filter(({ answer }) => answer.length > 0)
+    .map(({ item, answer }) => {
+      const outcome = withdrawn.includes(item.id) ? 'revealed' : getAnswerGrade(item, answer);
+      return [item.id, [{ at: finishedAt, outcome }]] as const;
+    });
+  const questions = asked.map(({ item }) => item.id);
   const { points, isPassed, rooms: labs } = result;
   const merged = mergeAnswerHistories(history, {
     version: 1,
     questions: Object.fromEntries(answers),
     exams: [{ exam: exam.id, finishedAt, points, isPassed, questions, labs }],
   });
-  return recordRevealedKeys(merged, questions, now);
+  return recordRevealedKeys(
+    merged,
+    answers.map(([id]) => id),
+    now,
+  );
 }

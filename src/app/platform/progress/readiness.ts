@@ -9,12 +9,12 @@ import {
 } from './answer-history.ts';
 import { recommendNextLevel } from './next-level.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
+import { RECALL_DAYS } from './review-schedule.ts';
 import { findLabForQuestion } from './topic-labs.ts';
 
 /** The thresholds of the method that docs/reference/study-plan.md describes. */
 export const READINESS_RULES = {
-  /** The days without seeing a question's answer key after which a correct answer earns credit again. */
-  recallDays: 3,
+  recallDays: RECALL_DAYS,
   /** The answers that a rating requires. An objective with fewer questions requires all of them. */
   minAnswers: 5,
   fairScore: 0.65,

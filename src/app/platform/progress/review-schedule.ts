@@ -1,6 +1,6 @@
 import { type Card, createEmptyCard, fsrs, Rating, State } from 'ts-fsrs';
 import type { ExamQuestion } from '#exam';
-import { isRecord } from '#kernel';
+import { DAY_MS, isRecord } from '#kernel';
 
 /** The trainee's spaced-repetition cards, one for each question or level that they have attempted. */
 export interface ReviewSchedule {
@@ -8,7 +8,10 @@ export interface ReviewSchedule {
   readonly cards: Readonly<Record<string, Card>>;
 }
 
-/** A question is repeated within minutes until it is learned. A level takes too long, so it waits for days. */
+/** The days without seeing a question's answer key after which a correct answer earns credit again. */
+export const RECALL_DAYS = 3;
+
+/** A missed question is repeated within minutes. A level takes too long, so it waits for days. */
 const schedulers = { question: fsrs(), level: fsrs({ enable_short_term: false }) };
 
 /**
@@ -63,8 +66,20 @@ export function recordReview(
   // FSRS is undefined for negative elapsed time. If the clock was set back, no time has elapsed.
   const before = timeOf(stored.last_review) > now.getTime() ? { ...stored, last_review: now } : stored;
   const { card } = schedulers[kind].next(before, now, isCorrect ? Rating.Good : Rating.Again);
-  return { version: 1, cards: { ...reviews.cards, [id]: card } };
+  // An earlier review would show the key again, and so restart the break that readiness requires.
+  const earliest = now.getTime() + (isCorrect && kind === 'question' ? RECALL_DAYS * DAY_MS : 0);
+  const due = new Date(Math.max(timeOf(card.due), earliest));
+  return { version: 1, cards: { ...reviews.cards, [id]: { ...card, due } } };
 }
+
+/** Makes a question due without counting an answer. A question that is already scheduled keeps its date. */
+export const queueForReview = (reviews: ReviewSchedule, id: string, now: Date): ReviewSchedule => ({
+  version: 1,
+  cards: { ...reviews.cards, [id]: reviews.cards[id] ?? createEmptyCard(now) },
+});
+
+/** Whether a question has been answered, and not only queued. */
+export const isReviewed = ({ cards }: ReviewSchedule, id: string): boolean => (cards[id]?.reps ?? 0) > 0;
 
 /** Questions that are due for review or new (`fresh`). `known` counts answered ones that are not due yet. */
 export interface ReviewQueue {

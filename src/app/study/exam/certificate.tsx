@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type Exam, type ExamEvidence, formatCertificateNumber } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
+import { readSessionValue, writeSessionValue } from '../../platform/store/session-value.ts';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { InputField } from '../../shell/controls/field.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
@@ -65,6 +66,8 @@ export function CertificatePage(props: {
   );
 }
 
+const NAME_KEY = 'certificate-name';
+
 /** The certificate for a self-administered exam. The candidate enters their own name. */
 export function SelfIssuedCertificate({
   evidence,
@@ -75,7 +78,11 @@ export function SelfIssuedCertificate({
 }) {
   const { t } = useTranslation('exam');
   const { exam } = useExamPageContext();
-  const [name, setName] = useState('');
+  const [name, setName] = useState(() => String(readSessionValue(NAME_KEY) ?? ''));
+  const changeName = (value: string) => {
+    setName(value);
+    writeSessionValue(NAME_KEY, value);
+  };
   const tools = (
     <InputField
       label={t('certificate.name')}
@@ -83,7 +90,7 @@ export function SelfIssuedCertificate({
       value={name}
       maxLength={60}
       autoComplete="name"
-      onChange={setName}
+      onChange={changeName}
     />
   );
   return (

@@ -3,7 +3,9 @@ import {
   advanceTimerAndApplyAction,
   type ElapsedExamTime,
   type ExamAction,
+  getElapsedOnResume,
   getRemainingAttempts,
+  getTimeLimitMs,
 } from '#exam';
 import { type ExamRecord, parseExamRecord, type RunningExam } from '../../platform/progress/stored-exam.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
@@ -30,6 +32,10 @@ export function advanceExamRecord(
   if (running === null || running.sitting.finishedAt !== null) return record;
   return { ...record, running: { ...running, ...advanceTimerAndApplyAction(running, exam, time, action) } };
 }
+
+/** Whether an attempt's time has run out. It is graded when the candidate opens the exam again. */
+export const hasExpired = (running: RunningExam, exam: Exam, now: number): boolean =>
+  getElapsedOnResume(running, now, exam) >= getTimeLimitMs(exam);
 
 /** Whether the attempt limit allows another attempt. In an LMS, the package and its launch mode decide. */
 export function canStartAttempt({ begun }: ExamRecord, exam: Exam, now: number): boolean {

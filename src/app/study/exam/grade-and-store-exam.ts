@@ -8,7 +8,11 @@ import {
   isCorrectAnswer,
   type QuestionBank,
 } from '#exam';
-import { parseReviewSchedule, recordReview } from '../../platform/progress/review-schedule.ts';
+import {
+  parseReviewSchedule,
+  queueForReview,
+  recordReview,
+} from '../../platform/progress/review-schedule.ts';
 import type { ExamRecord, RunningExam } from '../../platform/progress/stored-exam.ts';
 import type { AppServices } from '../../platform/services.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../platform/store/cross-tab-store.ts';
@@ -72,7 +76,7 @@ async function gradeAndStore(
   return record.get().past.at(-1)?.number ?? number;
 }
 
-/** Adds the exam answers to the review schedule, so that missed questions come up again in practice. */
+/** Adds the exam answers to the review schedule, so that missed and blank questions come up in practice. */
 async function scheduleReviews(
   store: KeyValueStore,
   { tasks }: ExamAttempt,
@@ -83,7 +87,8 @@ async function scheduleReviews(
   await schedule.change((before) =>
     tasks.reduce((known, { id, ...task }) => {
       const item = bank.items.find((one) => one.id === id);
-      if (item === undefined || task.kind === 'room' || task.answer.length === 0) return known;
+      if (item === undefined || task.kind === 'room') return known;
+      if (task.answer.length === 0) return queueForReview(known, id, now);
       return recordReview(known, id, isCorrectAnswer(item, task.answer), now);
     }, before),
   );

@@ -2,6 +2,7 @@ import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type ExamEvidence,
+  type ExamQuestion,
   type ExamTask,
   formatCertificateNumber,
   isCorrectAnswer,
@@ -13,7 +14,12 @@ import {
 import { formatDuration, formatPercent, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
 import { formatProductVersion } from '#version';
-import { openAnswerHistory, recordExamReview } from '../../platform/progress/answer-history.ts';
+import {
+  openAnswerHistory,
+  recordExamReview,
+  recordRevealedKeys,
+} from '../../platform/progress/answer-history.ts';
+import { recordSolvedExamTasks } from '../../platform/progress/solved-tasks.ts';
 import { hrefOf, type Route } from '../../platform/routes/route.ts';
 import { listExamCertifications } from '../../platform/routes/study-routes.ts';
 import { useServices } from '../../platform/services.ts';
@@ -142,6 +148,7 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
     void openAnswerHistory(storage).then((history) =>
       history.change((before) => recordExamReview(before, evidence, items, now)),
     );
+    void recordSolvedExamTasks(storage, evidence.result);
   }, [storage, evidence, items]);
   const { tasks } = evidence.sitting;
   const withdrawn = listWithdrawnTasks(evidence);
@@ -246,19 +253,41 @@ function ReviewedQuestion(props: {
   const { task, seed } = props;
   const item = useExamPageContext().items.find(({ id }) => id === task.id);
   if (item === undefined) return <p>{t('result.gone')}</p>;
+  if (task.answer.length === 0) return <BlankQuestion item={item} seed={seed} />;
   return (
     <>
       <p className="exam-quiet">
-        {task.at === null ? (
-          t('result.notAnswered')
-        ) : (
-          <>
-            <strong>{t(isCorrectAnswer(item, task.answer) ? 'result.right' : 'result.wrong')}</strong>{' '}
-            {t('result.answered', { time: formatDuration(task.at) })}
-          </>
-        )}
+        <strong>{t(isCorrectAnswer(item, task.answer) ? 'result.right' : 'result.wrong')}</strong>{' '}
+        {task.at !== null && t('result.answered', { time: formatDuration(task.at) })}
       </p>
       <QuestionView item={item} answer={task.answer} seed={seed} isExplained />
+    </>
+  );
+}
+
+/** Shows a blank question's key only on request, so that the question can still earn full credit in practice. */
+function BlankQuestion({ item, seed }: { readonly item: ExamQuestion; readonly seed: number }) {
+  const { t } = useTranslation('exam');
+  const { storage } = useServices();
+  const [isRevealed, setRevealed] = useState(false);
+  const toggle = () => {
+    setRevealed(!isRevealed);
+    // The pretest and posttest do not count as practice.
+    if (isRevealed || item.form !== undefined) return;
+    const now = Date.now();
+    void openAnswerHistory(storage).then((history) =>
+      history.change((before) => recordRevealedKeys(before, [item.id], now)),
+    );
+  };
+  return (
+    <>
+      <div className="app-row">
+        <p className="exam-quiet">{t('result.notAnswered')}</p>
+        <ActionButton size="small" onPress={toggle}>
+          {t(isRevealed ? 'result.hideAnswer' : 'result.showAnswer')}
+        </ActionButton>
+      </div>
+      <QuestionView item={item} answer={[]} seed={seed} isExplained={isRevealed} />
     </>
   );
 }

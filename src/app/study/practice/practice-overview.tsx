@@ -15,7 +15,9 @@ import {
 } from '../../platform/routes/study-routes.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { Card } from '../../shell/controls/card.tsx';
-import { ReadinessLinks } from '../exam/readiness-links.tsx';
+import { examRoute, FUNDAMENTALS_EXAM } from '../exam/exam-route.ts';
+import { ReadinessLinkList } from '../exam/readiness-links.tsx';
+import { RetiredExams } from '../exam/retired-exams.tsx';
 import { ModuleQueueRow } from './module-practice.tsx';
 import { QueueRow } from './queue-row.tsx';
 import { RecurringFindings } from './recurring-findings.tsx';
@@ -23,7 +25,7 @@ import { useReadinessInput } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
 
-/** The practice page: a section for each goal, with the current exam first, and then other activities. */
+/** The practice page: Server+ and the fundamentals exam, the course review, other activities and the retired exams. */
 export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
   const { t } = useTranslation(['study', 'practice', 'assessment']);
   const schedule = useStore(stores.schedule);
@@ -47,12 +49,17 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
           <h1>{t('title')}</h1>
         </header>
         <RecurringFindings />
-        <ActivityCard title={t('goals.current.title')} text={t('goals.current.lead')} isFeatured>
-          <RouteButton route={readinessRoute(CURRENT_EXAM)} kind="primary">
-            {t('goals.current.open')}
-          </RouteButton>
-          {statusOf(CURRENT_EXAM)}
-        </ActivityCard>
+        <div className="study-cards">
+          <ActivityCard title={t('goals.current.title')} text={t('goals.current.lead')} isFeatured>
+            <RouteButton route={readinessRoute(CURRENT_EXAM)} kind="primary">
+              {t('goals.current.open')}
+            </RouteButton>
+            {statusOf(CURRENT_EXAM)}
+          </ActivityCard>
+          <ActivityCard title={t('goals.fundamentals.title')} text={t('goals.fundamentals.lead')} isFeatured>
+            <RouteButton route={examRoute(FUNDAMENTALS_EXAM)}>{t('goals.fundamentals.open')}</RouteButton>
+          </ActivityCard>
+        </div>
         <section className="study-stack">
           <h2>{t('goals.course')}</h2>
           <p className="app-text">{t('practice:lead')}</p>
@@ -61,12 +68,6 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
             <ModuleQueueRow schedule={schedule} />
           </ul>
         </section>
-        <ReadinessLinks
-          certifications={RETIRED_EXAMS}
-          title={t('goals.retired.title')}
-          lead={t('goals.retired.lead')}
-          statusOf={statusOf}
-        />
         <div className="study-cards">
           <PlacementCard placement={placement} />
           <QuizCard stores={stores} />
@@ -77,6 +78,10 @@ export function PracticeOverview({ stores }: { readonly stores: StudyStores }) {
             <RouteButton route={ASSESSMENT_ROUTE}>{t('assessment:solo.open')}</RouteButton>
           </ActivityCard>
         </div>
+        <RetiredExams>
+          <p className="app-text">{t('goals.retired.lead')}</p>
+          <ReadinessLinkList certifications={RETIRED_EXAMS} statusOf={statusOf} />
+        </RetiredExams>
         <p className="study-quiet">{t('practice:honest')}</p>
       </main>
     </div>

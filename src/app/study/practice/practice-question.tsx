@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
 import { ActionButton } from '../../shell/controls/button.tsx';
+import { ignoreDoubleClick } from './ignore-double-click.ts';
 import { QuestionForm } from './question-form.tsx';
 
 interface PracticeQuestionViewProps {
@@ -23,7 +24,7 @@ export function PracticeQuestionView(props: PracticeQuestionViewProps) {
   const answer = isAnswered ? answered : chosen;
   return (
     <div className="app-screen">
-      <main className="app-page practice" id="main" tabIndex={-1}>
+      <main className="app-page practice" id="main" tabIndex={-1} onClickCapture={ignoreDoubleClick}>
         <QuestionForm
           name={t('title')}
           item={item}

@@ -13,7 +13,7 @@ import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { QuestionView } from '../questions/question.tsx';
 import { loadRetiredQuestion } from '../questions/retired-questions.ts';
 import { PracticeQuestionView } from './practice-question.tsx';
-import { getNextQuestionRoute } from './practice-queue.ts';
+import { getNextQuestionRoute, getPracticeEndRoute } from './practice-queue.ts';
 import { type QuestionRouteState, questionRoute } from './question-route.ts';
 import { useRevealedKey } from './study-hooks.ts';
 import { NotFoundPage, RouteButton } from './study-page.tsx';
@@ -41,7 +41,7 @@ export function QuestionPage(props: { readonly stores: StudyStores; readonly rou
         navigate(questionRoute({ ...route, answer: given }), 'replace');
       }}
       onNext={() => navigate(getNextQuestionRoute(scope, stores.schedule.get()), 'replace')}
-      onEnd={() => navigate(PRACTICE_ROUTE, 'replace')}
+      onEnd={() => navigate(getPracticeEndRoute(scope), 'replace')}
     />
   );
 }

@@ -11,7 +11,7 @@ export interface QuestionRouteState {
   readonly seed: number | null;
   /** Empty until the question is answered. */
   readonly answer: Answer;
-  /** The ID of the exam objective or module being practiced, or null for all questions. */
+  /** The ID of the objective, certification exam or module being practiced, or null for all questions. */
   readonly scope: string | null;
 }
 

@@ -6,7 +6,7 @@ import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { getNextQuestionRoute, getPracticeQueue } from './practice-queue.ts';
 
-/** Shows the review queue of one objective or module, or of all questions. */
+/** Shows the review queue of one exam or module, or of all questions. */
 export function QueueRow(props: {
   readonly scope: string | null;
   readonly name: string;

@@ -11,6 +11,7 @@ import {
 import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { ConfirmDialog } from '../../shell/controls/dialog.tsx';
+import { ignoreDoubleClick } from './ignore-double-click.ts';
 import { QuestionForm } from './question-form.tsx';
 import { useRevealedKey } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
@@ -78,7 +79,7 @@ export function QuizScreen({ title, items, children, ...props }: QuizScreenProps
   const position = t('run.position', { number: quiz.current + 1, total: quiz.questions.length });
   return (
     <div className="app-screen">
-      <main className="app-page study" id="main" tabIndex={-1}>
+      <main className="app-page study" id="main" tabIndex={-1} onClickCapture={ignoreDoubleClick}>
         <header className="study-progress">
           <p className="app-eyebrow">{title}</p>
           <p>{position}</p>

@@ -19,6 +19,7 @@ import { useDateTimeFormatter } from '../exam/exam-summary.ts';
 import { listObjectiveTasks, TaskLinks } from '../performance-tasks/task-links.tsx';
 import { SupplementCoverage, UncoveredTopics } from './exam-coverage.tsx';
 import { NextSteps } from './next-steps.tsx';
+import { QueueRow } from './queue-row.tsx';
 import { useObjectiveName, useReadinessInput } from './study-hooks.ts';
 import { RouteButton, StudyPage } from './study-page.tsx';
 import type { StudyStores } from './study-stores.ts';
@@ -42,6 +43,7 @@ export function ReadinessPage(props: {
   const { stores, certification } = props;
   const readiness = assessReadiness(certification, useReadinessInput(stores));
   const { status } = readiness;
+  const schedule = useStore(stores.schedule);
   const supplement = findSupplement(stock, certification);
   return (
     <StudyPage
@@ -56,6 +58,9 @@ export function ReadinessPage(props: {
         <h2>{t('readiness.next')}</h2>
         <Recommendation stores={stores} readiness={readiness} offersPlacement={!supplement} />
       </Card>
+      <ul>
+        <QueueRow scope={certification} name={t('readiness.queue')} schedule={schedule} isPrimary={false} />
+      </ul>
       <Card as="section" className="study-card" data-rating={status}>
         <h2 className="study-status">{t(`readiness.status.${status}.title`)}</h2>
         <p className="app-text">{t(`readiness.status.${status}.body`, formatRules())}</p>

@@ -3,7 +3,7 @@ import { shuffled } from '#kernel';
 import { type AnswerHistory, listAnswerEvents } from '../../platform/progress/answer-history.ts';
 import type { QuizSettings } from '../../platform/progress/quiz.ts';
 import { assessQuestion } from '../../platform/progress/readiness.ts';
-import type { ReviewSchedule } from '../../platform/progress/review-schedule.ts';
+import { isReviewed, type ReviewSchedule } from '../../platform/progress/review-schedule.ts';
 
 type Questions = readonly ExamQuestion[];
 
@@ -14,7 +14,7 @@ export interface StudyRecords {
 }
 
 const isUnseen = ({ id }: ExamQuestion, { schedule, history }: StudyRecords): boolean =>
-  schedule.cards[id] === undefined && listAnswerEvents(history, id).length === 0;
+  !isReviewed(schedule, id) && listAnswerEvents(history, id).length === 0;
 
 const filters = {
   all: () => true,
