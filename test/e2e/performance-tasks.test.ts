@@ -101,6 +101,8 @@ it('an exam grades a task only at the end and explains the result', async () => 
   await page.getByRole('link', { name: /Performance task: Take a front-end server/ }).press('Enter');
   await page.getByText(SOLVED, { exact: true }).waitFor();
   expect(await findScreenProblems(page, 'exam task debrief')).toEqual([]);
+  await page.evaluate("location.hash = '#/practice/tasks'");
+  await page.getByText(/^1 of \d+ solved$/).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
