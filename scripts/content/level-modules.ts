@@ -35,6 +35,7 @@ export function compileLevelModules(levels: readonly LevelWithFaultyRuns[]): Mod
     course: level.course ?? null,
     kind: getLevelActivity(level).kind,
     ...(level.yearPlan !== undefined && { offersYear: true }),
+    ...(level.isGuidedTour && { isGuidedTour: true }),
     text: mapTexts(level, ({ title }) => ({ title })),
   }));
   const tasks = compileTaskLevels();

@@ -26,7 +26,6 @@ const LAZY_PATHS: readonly (readonly [path: string, owner: Owner])[] = [
   ['game/design-scores/', 'challenges'],
   ['game/custom-levels/', 'custom-levels'],
   ['handbook/handbook-screen.tsx', 'section/handbook'],
-  ['home/skills/', 'section/skills'],
   ['lms/load-interactions.ts', 'section/practice'],
   ['sandbox/', 'section/sandbox'],
   ['study/exam/exams-screen.tsx', 'section/exams'],

@@ -17,6 +17,7 @@ declare module 'virtual:levels' {
     readonly kind: import('#session/activities').LevelActivityKind;
     /** Present if the level is a design challenge whose designs can be operated for a year. */
     readonly offersYear?: true;
+    readonly isGuidedTour?: true;
     readonly text: Readonly<Record<string, LevelIndexText>>;
   }
 
@@ -97,6 +98,13 @@ declare module 'virtual:items' {
 
   /** The exam objectives that each built-in level covers, by level ID. */
   export const objectivesByLevel: Readonly<Record<string, readonly string[]>>;
+
+  /** The questions that have a handbook page, without their texts, facts and answer keys. Case studies come last. */
+  export const questionIndex: readonly {
+    readonly id: string;
+    readonly objective: string;
+    readonly reference: { readonly handbook: string; readonly facts: [] };
+  }[];
 }
 
 /** The simulation of each built-in question, by question ID. */

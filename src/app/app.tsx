@@ -11,7 +11,8 @@ import { CourseScreen } from './home/course/course-screen.tsx';
 import { useRememberModule } from './home/course/last-module.ts';
 import { TitleScreen } from './home/title/title-screen.tsx';
 import { findModule } from './platform/progress/course-order.ts';
-import { findTrack } from './platform/progress/tracks.ts';
+import { findLearningRoute } from './platform/progress/learning-routes.ts';
+import { LIBRARY_ID } from './platform/routes/course-routes.ts';
 import { hasPackageScreen } from './platform/routes/lms-package.ts';
 import { isLockedDuringExams } from './platform/routes/locked-routes.ts';
 import { isFromClassServer, readLmsPackage } from './platform/routes/page-host.ts';
@@ -58,9 +59,6 @@ const PracticeScreen = lazyWithTexts(
 );
 const LearnScreen = lazyWithTexts(async () => (await import('./study/learn/learn-screen.tsx')).LearnScreen);
 const ExamsScreen = lazyWithTexts(async () => (await import('./study/exam/exams-screen.tsx')).ExamsScreen);
-const SkillsScreen = lazyWithTexts(
-  async () => (await import('./home/skills/skills-screen.tsx')).SkillsScreen,
-);
 const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
 );
@@ -152,7 +150,7 @@ function useValidRoute(): Route {
     isLevelMissing ||
     ('moduleId' in route &&
       !findModule(route.moduleId) &&
-      !(route.screen === 'course' && findTrack(route.moduleId)));
+      !(route.screen === 'course' && (route.moduleId === LIBRARY_ID || findLearningRoute(route.moduleId))));
   return useMemo(
     () => (isMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
     [route, isMissing],
@@ -179,8 +177,6 @@ function Screen({ route }: { readonly route: Route }) {
       return withKeyGate(<PracticeScreen path={route.path ?? []} />);
     case 'exams':
       return withKeyGate(<ExamsScreen />);
-    case 'skills':
-      return <SkillsScreen />;
     case 'handbook':
       return <HandbookScreen page={route.page} />;
     case 'sandbox':
@@ -219,6 +215,9 @@ const showsRoom = (route: Route): boolean =>
   (route.screen === 'sandbox' && route.sandboxId !== null) ||
   (route.screen === 'year' && route.isRun === true);
 
+const isLibraryRoute = (route: Route): boolean =>
+  route.screen === 'course' && route.moduleId !== undefined && !findLearningRoute(route.moduleId);
+
 function getScreenKey(route: Route): string {
   return 'levelId' in route ? `${route.screen}/${route.levelId}` : route.screen;
 }
@@ -227,7 +226,8 @@ function useDocumentTitle(route: Route): void {
   const { t } = useTranslation('app');
   const level = useLevelTitle('levelId' in route ? route.levelId : null);
   const product = t('shell.product');
-  const screen = route.screen === 'title' ? '' : t(`shell.titles.${route.screen}`, { level });
+  const name = isLibraryRoute(route) ? 'library' : route.screen;
+  const screen = name === 'title' ? '' : t(`shell.titles.${name}`, { level });
   useEffect(() => {
     document.title = screen === '' ? product : `${screen} · ${product}`;
   }, [screen, product]);

@@ -2,7 +2,7 @@ import type { LmsPackageConfig } from './lms-package.ts';
 
 const LEVEL_SECTIONS = ['brief', 'play', 'debrief'] as const;
 const OUTLINE_SECTIONS = ['course', 'learn', 'handbook', 'try'] as const;
-const COURSE_SECTIONS = ['sandbox', 'practice', 'exams', 'skills'] as const;
+const COURSE_SECTIONS = ['sandbox', 'practice', 'exams'] as const;
 
 /** The first path segment of a route that a package can include. */
 export type PackageSection =

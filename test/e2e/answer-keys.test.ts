@@ -133,7 +133,7 @@ it('during an exam, practice explains its absence and returns afterward, and eve
   }
   await page.getByText(/It is scheduled to close on/).waitFor();
   expect(await findScreenProblems(page, 'practice withheld')).toEqual([]);
-  for (const route of ['course', 'skills', 'handbook', 'learn/01-why-clusters/introduction/1']) {
+  for (const route of ['course', 'course/library', 'handbook', 'learn/01-why-clusters/introduction/1']) {
     await page.goto(`${url}/#/${route}`);
     await page.locator('main h1').first().waitFor();
     expect(await page.locator('.notice-page').count(), route).toBe(0);

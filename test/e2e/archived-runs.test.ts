@@ -22,7 +22,7 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
   await openWiringList(page);
   await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
   await waitForAutosave(page);
-  await reloadAtRoute(page, inject('baseUrl'), '#/course');
+  await reloadAtRoute(page, inject('baseUrl'), '#/course/library');
   await page.getByText('1 archived run').click();
 
   // Opening the archived run archives the current one.
@@ -47,7 +47,7 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
   await page.getByRole('link', { name: 'Continue (seed' }).click();
   await setSpeed(page, '60×');
   await page.goBack();
-  await page.getByRole('heading', { name: 'Course map' }).waitFor();
+  await page.getByRole('heading', { name: 'Library' }).waitFor();
   await page.goForward();
   await expect.poll(() => clockAt(page, 'paused').isVisible()).toBe(true);
 });

@@ -1,14 +1,22 @@
 import { expect, it } from 'vitest';
+import { DAY_MS } from '#kernel';
+import {
+  levelReviewKey,
+  parseReviewSchedule,
+  recordReview,
+} from '../../src/app/platform/progress/review-schedule.ts';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { pageProblems } from '../support/browser.ts';
+import { listScreenContents } from '../support/learner/count-screen.ts';
 import { setSpeed } from '../support/play/controls.ts';
 import { moduleButton, revealLab } from '../support/screens/course-map.ts';
-import { importRun } from '../support/screens/game-page.ts';
-import { switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { importRun, seedBrowserStore } from '../support/screens/game-page.ts';
+import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { almostWonSession } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
-it('the course map opens the relevant modules, numbers their labs, and filters them by text and skill', async () => {
+it('the library opens the relevant modules, numbers their labs, and filters them by text and skill', async () => {
   const page = await sharedDesktopPage('#/course');
   const tiles = page.getByRole('article');
   const titles = () => tiles.getByRole('heading').allTextContents();
@@ -17,10 +25,10 @@ it('the course map opens the relevant modules, numbers their labs, and filters t
   const total = listBuiltInLevelIds().length;
   const firstModule = 'Module 1: Why clusters exist';
   await page.locator('[aria-current=step]', { hasText: 'Your first failover' }).waitFor();
-  expect(await openModules()).toEqual([]);
   await page.getByRole('link', { name: 'Your first failover' }).click();
   await page.locator('.briefing-enter').waitFor();
   await page.goBack();
+  await page.getByRole('link', { name: 'Library' }).click();
   await expect.poll(openModules).toEqual([firstModule]);
   for (const [language, module, level] of [
     ['de', /^Erleben Sie, wie ein zweiter Server/, /^Nehmen Sie einen Standbyserver/],
@@ -59,7 +67,10 @@ it('the course map opens the relevant modules, numbers their labs, and filters t
   // Clearing the filter moves the focus to the search box.
   await page.keyboard.type('level 31');
   expect(await titles()).toEqual(['Email is down on one floor']);
-  await tiles.getByText('Level 31', { exact: true }).waitFor();
+  await tiles.getByText('Lab 12.1', { exact: true }).waitFor();
+  expect(await tiles.textContent()).not.toContain('31');
+  await search.fill('take over');
+  expect(await page.getByRole('region', { name: 'Routes' }).getByRole('link').count()).toBe(2);
   await search.fill('lab 12.1');
   expect(await titles()).toEqual(['Email is down on one floor']);
   await tiles.click();
@@ -85,14 +96,74 @@ it('the title page leads into the core course and to each track, and a finished 
   await page.getByRole('link', { name: 'Cluster Room' }).click();
   await page.getByRole('link', { name: /^Continue.*A link is down/ }).waitFor();
 
-  await page.getByRole('link', { name: 'Today’s clusters and Server+' }).click();
-  const track = page.getByRole('region', { name: 'Today’s clusters and Server+' });
-  await track.getByRole('heading', { level: 2 }).and(page.locator(':focus')).waitFor();
+  await page.getByRole('link', { name: 'Library' }).click();
   await page
-    .getByRole('region', { name: 'Core course' })
+    .getByRole('listitem')
+    .filter({ hasText: 'Core course' })
     .getByText(/^1 of \d+ completed$/)
     .waitFor();
+  await page.getByRole('link', { name: 'Today’s clusters and Server+' }).click();
+  await page.waitForURL(/#\/course\/current-track$/);
+  const track = page.getByRole('region', { name: 'Today’s clusters and Server+' });
   await track.getByRole('link', { name: 'Follow this track' }).click();
   await page.waitForURL(/#\/learn\/current-clusters\/introduction/);
+  await page.getByRole('link', { name: 'Course map' }).click();
+  await track.locator('[aria-current=step]', { hasText: 'Introduction' }).waitFor();
+  await page.evaluate(`location.hash = '#/short-course'`);
+  await page
+    .getByRole('region', { name: 'Core course' })
+    .getByRole('link', { name: 'Follow this route' })
+    .waitFor();
   expect(pageProblems(page)).toEqual([]);
+});
+
+it('a newcomer’s course map shows one route in few controls and words', async () => {
+  const page = await sharedGamePage('#/course');
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.locator('[aria-current=step]').waitFor();
+  const { controls, words } = await listScreenContents(page);
+  expect(controls.length).toBeLessThanOrEqual(26);
+  expect(words.length).toBeLessThanOrEqual(140);
+});
+
+it('a returning trainee sees their medals and marks, and is led from questions to a lab to repeat', async () => {
+  const page = await sharedGamePage('#/');
+  const gold = { medal: 'gold', bestLostUserMs: 0, runs: 1, wins: 1 };
+  const levels = {
+    '00-first-five-minutes': gold,
+    '51-cable-the-cluster': { ...gold, hasMark: true },
+    '61-replace-a-drive': { ...gold, medal: 'silver' },
+  };
+  const [now, lastWeek] = [new Date(), new Date(Date.now() - 8 * DAY_MS)];
+  const played = Object.keys(levels).reduce(
+    (all, id) => recordReview(all, levelReviewKey(id), true, lastWeek, 'level'),
+    parseReviewSchedule(null),
+  );
+  const due = readQuestionBank()
+    .items.filter(({ kind, reference }) => kind === 'single' && reference?.handbook === 'hardware-repair')
+    .reduce((all, { id }) => recordReview(all, id, false, lastWeek), played);
+  // Eight of today's ten questions have been answered.
+  const schedule = [...'abcdefgh'].reduce((all, id) => recordReview(all, id, true, now), due);
+  await seedBrowserStore(page, 'progress', { version: 1, levels });
+  await seedBrowserStore(page, 'practice', schedule);
+  await page.reload();
+  await page.getByRole('link', { name: 'Continue Answer 2 review questions' }).click();
+  for (let count = 0; count < 2; count++) {
+    const check = page.getByRole('button', { name: 'Check answer' });
+    await check.waitFor();
+    await page.getByRole('radio').first().check();
+    await check.click();
+    await page.getByRole('button', { name: 'Next question' }).click();
+  }
+  const next = page.getByRole('region', { name: 'Up next' });
+  await next.getByText('Do it on your own: Replace a drive').waitFor();
+  const hrefOf = (name: string) => next.getByRole('link', { name }).getAttribute('href');
+  expect(await hrefOf('Continue')).toBe('#/brief/61-replace-a-drive?own');
+  expect(await hrefOf('Skip to the next step')).toBe('#/learn/why-clusters/introduction/1');
+  expect(await page.locator('.course-step-result').allTextContents()).toEqual([
+    '★Gold',
+    '★Gold✦ Mark earned',
+    '◆SilverDo it on your own',
+  ]);
+  expect([...(await findScreenProblems(page, 'course map with marks')), ...pageProblems(page)]).toEqual([]);
 });

@@ -30,7 +30,7 @@ async function chooseZip(page: Page, buffer: Buffer): Promise<void> {
 }
 
 async function openCourse(): Promise<Page> {
-  const page = await sharedDesktopPage('#/course');
+  const page = await sharedDesktopPage('#/course/library');
   await page.getByRole('heading', { name: 'Custom levels' }).waitFor();
   return page;
 }
@@ -38,7 +38,7 @@ async function openCourse(): Promise<Page> {
 test('imports, plays, exports and deletes a level that has the same ID as a built-in level', async () => {
   const page = await newPage(await workerBrowser());
   await blockRackScene(page);
-  await page.goto(`${baseUrl}#/course`);
+  await page.goto(`${baseUrl}#/course/library`);
   await page.getByRole('heading', { name: 'Custom levels' }).waitFor();
   const title = '<b>Mine</b> & “yours”';
   await chooseZip(
@@ -60,7 +60,7 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
   await playLevelZero(page, async () => expect(await axeViolations(page)).toEqual([]));
   await page.setViewportSize(VIEWPORTS.laptop);
 
-  await page.goto(`${baseUrl}#/course`);
+  await page.goto(`${baseUrl}#/course/library`);
   await card.getByText('Gold').waitFor();
   // The built-in level has not been played.
   await (await revealLab(page, '00-first-five-minutes')).getByText('Not yet completed').waitFor();

@@ -1,15 +1,20 @@
 import { expect, it } from 'vitest';
 import { ms } from '#kernel';
 import { createSession, runScript } from '#session';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { exportRun, importRun, seedBrowserStore } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
-it('gives everyone the same daily challenge and includes its link in a shared result', async () => {
+it('gives everyone who has reached it the same daily challenge and includes its link in a shared result', async () => {
   const browser = await workerBrowser();
-  const page = await sharedGamePage('#/course');
+  const page = await sharedGamePage('#/course/library');
+  await page.getByRole('heading', { name: 'Modules' }).waitFor();
+  expect(await page.getByText('Daily challenge').count()).toBe(0);
+  await seedBrowserStore(page, 'progress', { version: 1, levels: {}, steps: listBuiltInLevelIds() });
+  await page.reload();
   await page.getByRole('link', { name: 'Start challenge' }).click();
   await page.waitForURL(/#\/brief\/\d\d-[a-z-]+\?seed=\d{8}$/);
   await page.getByText(/^Situation:/).waitFor();

@@ -68,6 +68,7 @@ it('skips to the time limit if a merge cannot finish, and then restarts from the
 
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('menuitem', { name: 'Course map' }).click();
+  await page.getByRole('link', { name: 'Library' }).click();
   await page.locator(`a[href$="/${id}"]:not([href*="debrief"])`).first().click();
   await button(page, 'Restart level').waitFor();
   await page.locator(`a[href="#/debrief/${id}"]`).scrollIntoViewIfNeeded();

@@ -89,7 +89,7 @@ describe('after a failed download', () => {
     await dialog.getByRole('button', { name: 'Cancel' }).click();
 
     const blocked = await blockFiles(page, /./);
-    await go('#/skills');
+    await go('#/exams');
     await page.getByRole('heading', { name: /^Display error/ }).waitFor();
     await page.getByRole('button', { name: 'Report a problem' }).click();
     await dialog.getByText(`Level: ${DEFAULT_LEVEL_ID}, mode: solo`).waitFor();
@@ -99,7 +99,7 @@ describe('after a failed download', () => {
     expect(readFileSync(path, 'utf8')).not.toContain(new URL(page.url()).host);
     expect(await replayWithCli(path)).toMatchObject({
       hash,
-      problem: { screen: 'skills', error: expect.stringContaining('Failed to fetch') },
+      problem: { screen: 'exams', error: expect.stringContaining('Failed to fetch') },
     });
     await blocked.restore();
     await page.getByRole('button', { name: 'Report a problem' }).click();

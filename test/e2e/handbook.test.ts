@@ -201,12 +201,3 @@ it('diagram labels fit their boxes in both languages', async () => {
     }
   }
 });
-
-it('the skills page links to the level recommended for today', async () => {
-  const page = await sharedDesktopPage('#/course');
-  await page.getByRole('link', { name: 'Your skills', exact: true }).click();
-  await page.getByRole('meter', { name: 'cabling' }).waitFor();
-  await page.getByRole('link', { name: 'Today: Your first failover' }).click();
-  await page.getByRole('heading', { level: 1, name: 'Your first failover' }).waitFor();
-  expect(pageProblems(page)).toEqual([]);
-});

@@ -71,8 +71,8 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   const save = await exportRun(page);
   expect(save.report).toMatchObject({ medal: 'gold', diagnosis: { grade: 'correct' } });
   expect(JSON.stringify(save.log)).not.toContain('cluster node');
-  await page.goto(`${inject('baseUrl')}#/skills`);
-  await page.getByText('Correct diagnoses: 1 of 1').first().waitFor();
+  await page.goto(`${inject('baseUrl')}#/course/library`);
+  await page.getByRole('article').getByText('Correct diagnosis').waitFor();
   await reloadAtRoute(page, inject('baseUrl'), `#/debrief/${CASE}`);
   await expandDebrief(page);
   await page.getByText('Output of cluster').click();

@@ -48,7 +48,7 @@ it('a check explains a wrong answer, survives a reload, and is completed by a se
   await page.goto(page.url().replace(/#.*/, '#/course'));
   await page.reload();
   await page.getByRole('region', { name: 'Up next' }).getByText('Decommission an Exchange node').waitFor();
-  await page.getByRole('region', { name: 'Module 6: Quorum' }).getByText('1 of 6 completed').waitFor();
+  await page.locator('summary', { hasText: 'Module 6: Quorum' }).getByText('1 of 6 completed').waitFor();
   expect([...problems, ...pageProblems(page)]).toEqual([]);
 });
 
@@ -81,6 +81,7 @@ it('an instructor presents an introduction without recording progress', async ()
   const problems = await findScreenProblems(page, 'presented introduction');
   await button(page, 'Finish').click();
   await page.getByRole('region', { name: 'Up next' }).getByText('Your first failover').waitFor();
+  await page.getByRole('link', { name: 'Library' }).click();
   await page.getByRole('region', { name: 'Module 13: On call' }).getByText('0 of 6 completed').waitFor();
   expect([...problems, ...pageProblems(page)]).toEqual([]);
 });

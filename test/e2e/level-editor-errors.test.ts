@@ -7,7 +7,7 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 async function createLevel(template?: string, courseMap?: Page): Promise<Page> {
-  const page = courseMap ?? (await sharedDesktopPage('#/course'));
+  const page = courseMap ?? (await sharedDesktopPage('#/course/library'));
   await openEditor(page, template);
   return page;
 }
@@ -149,10 +149,10 @@ test('two tabs keep each other’s edits, and a preview plays the edited level',
 });
 
 test('a level that is deleted in another tab during an edit stays deleted', async () => {
-  const page = await openWithFakeClock(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await openWithFakeClock(await workerBrowser(), inject('baseUrl'), '#/course/library');
   await createLevel('02-two-of-everything', page);
   const other = await page.context().newPage();
-  await other.goto(`${inject('baseUrl')}#/course`);
+  await other.goto(`${inject('baseUrl')}#/course/library`);
   await other.getByRole('button', { name: 'Delete' }).click();
   const confirm = other.getByRole('dialog').getByRole('button', { name: 'Delete' });
   await confirm.focus();

@@ -65,7 +65,7 @@ async function win(page: Page): Promise<void> {
 }
 
 test('a new level is created, validated, exported and completed in another browser', async () => {
-  const page = await sharedGamePage('#/course');
+  const page = await sharedGamePage('#/course/library');
   await openEditor(page);
   await page.getByRole('heading', { name: 'Level editor: 30-my-level' }).waitFor();
   await write(page, 'Title', 'The sleeping node');
@@ -109,7 +109,7 @@ test('a new level is created, validated, exported and completed in another brows
   expect(pageProblems(page)).toEqual([]);
 
   const other = await newPage(await workerBrowser());
-  await other.goto(`${baseUrl}#/course`);
+  await other.goto(`${baseUrl}#/course/library`);
   const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
   await other.locator('input[accept*=zip]').setInputFiles(file);
   const card = other.getByRole('article', { name: 'The sleeping node' });
@@ -117,13 +117,13 @@ test('a new level is created, validated, exported and completed in another brows
   await other.getByText('Do not unplug, turn off or restart NODE1.').waitFor();
   await press(other, 'Enter the rack room');
   await win(other);
-  await other.goto(`${baseUrl}#/course`);
+  await other.goto(`${baseUrl}#/course/library`);
   await card.getByText('Gold').waitFor();
   expect(pageProblems(other)).toEqual([]);
 });
 
 test('the Active Directory faults start with a target that they can affect', async () => {
-  const page = await sharedDesktopPage('#/course');
+  const page = await sharedDesktopPage('#/course/library');
   await openEditor(page, '02-two-of-everything');
   await press(page, 'Remove Fault 1');
   await press(page, 'Add fault');
@@ -136,7 +136,7 @@ test('the Active Directory faults start with a target that they can affect', asy
 });
 
 test('client access and firewall settings are edited in a copy of level 50', async () => {
-  const page = await sharedDesktopPage('#/course');
+  const page = await sharedDesktopPage('#/course/library');
   await openEditor(page, '50-webmail-tickets');
   const field = (name: string) => page.getByRole('textbox', { name, exact: true });
   const enter = async (name: string, text: string) => {
@@ -164,7 +164,7 @@ test('client access and firewall settings are edited in a copy of level 50', asy
 });
 
 test('a copy of a current cluster lab keeps its generation when its users are edited', async () => {
-  const page = await sharedDesktopPage('#/course');
+  const page = await sharedDesktopPage('#/course/library');
   await openEditor(page, '70-patch-with-a-drain');
   const users = page.getByRole('textbox', { name: 'Users', exact: true });
   expect(await users.inputValue()).toBe('300');

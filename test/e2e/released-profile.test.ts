@@ -27,7 +27,7 @@ describe('a profile from the first release', () => {
     const page = await openGamePage(browser, baseUrl);
     for (const [key, value] of Object.entries(JSON.parse(read('browser')) as Record<string, unknown>))
       await seedBrowserStore(page, key, value);
-    await reloadAtRoute(page, baseUrl, '#/course');
+    await reloadAtRoute(page, baseUrl, '#/course/library');
     await (await revealLab(page, GOLD_LEVEL_ID)).getByText('Gold').waitFor();
     expect(await page.evaluate('document.documentElement.dataset.theme')).toBe('light');
     await reloadAtRoute(page, baseUrl, '#/play/04-first-virtual-server');
@@ -43,7 +43,7 @@ describe('a profile from the first release', () => {
     const page = await openGamePage(browser, baseUrl);
     await importText(page, read('progress'));
     await page.getByText('Your progress and 2 runs were imported.').waitFor();
-    await reloadAtRoute(page, baseUrl, '#/course');
+    await reloadAtRoute(page, baseUrl, '#/course/library');
     await (await revealLab(page, GOLD_LEVEL_ID)).getByText('Gold').waitFor();
     await page.context().close();
   });

@@ -90,7 +90,7 @@ it('turns a configuration mistake on a current cluster into a lab', async () => 
     await page.getByLabel(/^Command line on NODE1/).fill(line);
     await page.keyboard.press('Enter');
   };
-  await page.goto(`${fixture.server.url}/#/course`);
+  await page.goto(`${fixture.server.url}/#/course/library`);
   await button(page, 'Create level').click();
   expect(await findScreenProblems(page, 'create level')).toEqual([]);
   await page.getByRole('link', { name: 'Open sandbox' }).click();

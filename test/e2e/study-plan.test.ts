@@ -45,6 +45,7 @@ it('a newcomer takes the placement test, gets a study plan and moves it to anoth
   await expect.poll(() => page.locator('h1:focus').textContent()).toBe('Your study plan');
   await heading(page, `Correct answers: 0 of ${objectives.length}`).waitFor();
   await page.getByText('One question per objective proves very little').waitFor();
+  await page.getByRole('region', { name: 'Up next' }).getByText('Your first failover').waitFor();
   await link(page, 'Handbook: ').first().waitFor();
   expect(await findScreenProblems(page, 'study plan')).toEqual([]);
   await page.getByRole('button', { name: /^Question 1 ·/ }).press('Enter');

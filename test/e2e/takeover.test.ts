@@ -7,10 +7,11 @@ import { almostWonSession } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 it('a takeover is followed across a reload and a debrief, and ends at the form for its generation', async () => {
-  const page = await sharedGamePage('#/course');
+  const page = await sharedGamePage('#/');
+  await page.getByRole('link', { name: 'File server on Windows Server 2022' }).click();
   const route = page.getByRole('region', { name: 'File server on Windows Server 2022' });
   const openMap = () => page.evaluate(`location.hash = '#/course'`);
-  await route.getByText('about 60 min · 0 of 4 completed').waitFor();
+  await route.locator('header').getByText('0 of 4 completed').waitFor();
   await route.getByRole('link', { name: 'Follow this route' }).press('Enter');
   await page.waitForURL(/#\/brief\/76-/);
   await waitForPendingWrites(page);
@@ -26,7 +27,7 @@ it('a takeover is followed across a reload and a debrief, and ends at the form f
   await page.getByRole('link', { name: 'Skip this lab' }).click();
   await page.getByText('Take over a cluster: step 4 of 4').waitFor();
   await openMap();
-  await route.getByText('1 of 4 completed').waitFor();
+  await route.locator('header').getByText('1 of 4 completed').waitFor();
   await route.locator('[aria-current=step]', { hasText: 'Handle an incident' }).waitFor();
   expect(await findScreenProblems(page, 'course map with a takeover')).toEqual([]);
 
@@ -44,7 +45,6 @@ it('a takeover is followed across a reload and a debrief, and ends at the form f
     shortCoursePosition: 'takeover-current/71-failed-witness',
   });
   await page.reload();
-  await route.getByRole('link', { name: 'Describe your cluster' }).waitFor();
   await page
     .getByRole('region', { name: 'Up next' })
     .getByRole('link', { name: 'Describe your cluster' })

@@ -66,7 +66,7 @@ describe.each([
       await page.getByRole('link', { name: 'View debrief' }).waitFor();
     }
     for (const page of [one, other, await openTab('#/course')]) {
-      await page.evaluate('location.hash = "#/course"');
+      await page.evaluate('location.hash = "#/course/library"');
       for (const level of levels)
         await (await revealLab(page, level)).and(page.locator('[data-state=mastered]')).waitFor();
     }

@@ -133,6 +133,7 @@ it('the review of the first quarter completes the last step of the core course',
   await page.getByRole('link', { name: 'Course map' }).click();
   await page
     .getByRole('region', { name: 'Core course' })
+    .locator('header')
     .getByText(/^1 of \d+ completed$/)
     .waitFor();
   expect(pageProblems(page)).toEqual([]);

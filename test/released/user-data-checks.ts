@@ -11,9 +11,10 @@ import { readStoredScores } from '../../src/app/game/design-scores/stored-design
 import { INSTRUCTOR_TOKEN_KEY } from '../../src/app/platform/api/instructor-token.ts';
 import { parseAnswerHistory } from '../../src/app/platform/progress/answer-history.ts';
 import { FINDING_HISTORY_KEY, parseFindingHistory } from '../../src/app/platform/progress/finding-history.ts';
+import { findRoutePosition } from '../../src/app/platform/progress/learning-routes.ts';
 import { mergeStudyRecords } from '../../src/app/platform/progress/merge-records.ts';
 import { parseProgressFile } from '../../src/app/platform/progress/parse-progress-file.ts';
-import { parseProgress } from '../../src/app/platform/progress/progress.ts';
+import { type Progress, parseProgress } from '../../src/app/platform/progress/progress.ts';
 import { type ProgressFile, readProgressFile } from '../../src/app/platform/progress/progress-file.ts';
 import { ASSESSMENTS_KEY, parseAssessments } from '../../src/app/platform/progress/quiz.ts';
 import { parseReviewSchedule } from '../../src/app/platform/progress/review-schedule.ts';
@@ -40,6 +41,13 @@ const studyParsers: Readonly<Record<string, (value: unknown) => unknown>> = {
   'study:history': parseAnswerHistory,
   [ASSESSMENTS_KEY]: parseAssessments,
   [FINDING_HISTORY_KEY]: parseFindingHistory,
+};
+
+/** The route and next step of each early profile. From rules version 12, all profiles are at the same step. */
+const POSITIONS: Readonly<Record<string, readonly string[]>> = {
+  9: ['exchange-track', '01-first-cluster'],
+  10: ['core', '00-first-five-minutes'],
+  11: ['core', '00-first-five-minutes'],
 };
 
 async function storeWith(key: string, value: unknown): Promise<KeyValueStore> {
@@ -107,6 +115,18 @@ function checkBrowserProfiles(versions: readonly string[]): void {
         await expectRunToOpen(seat?.run);
       },
     };
+
+    it('keeps its medals, and its route and next step', () => {
+      const stored = profile['progress'] as Progress | undefined;
+      const progress = parseProgress(stored);
+      const listMedals = (from?: Progress) =>
+        Object.entries(from?.levels ?? {}).map(([id, { medal }]) => [id, medal]);
+      expect(listMedals(progress)).toEqual(listMedals(stored));
+      const { route, next } = findRoutePosition(progress);
+      expect([route.linkId, next?.id]).toEqual(
+        POSITIONS[release] ?? ['exchange-track', 'hardware/introduction'],
+      );
+    });
 
     it.each(Object.entries(profile))('opens %s', async (key, value) => {
       const check = checks[key.split(':')[0] ?? ''] ?? expect.fail();

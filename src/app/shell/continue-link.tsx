@@ -1,14 +1,9 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { coreSteps, findNextCoreStep, followsCore } from '../platform/progress/core-course.ts';
-import {
-  findNextStep,
-  getStepRoute,
-  moveToStep,
-  type PathStep,
-  selectSteps,
-} from '../platform/progress/learning-path.ts';
-import { findFollowedTakeover, findNextTakeoverStep, type Takeover } from '../platform/progress/takeovers.ts';
+import { getStepRoute, moveToStep, type PathStep, selectSteps } from '../platform/progress/learning-path.ts';
+import { findRoutePosition, type RoutePosition } from '../platform/progress/learning-routes.ts';
+import type { Takeover } from '../platform/progress/takeovers.ts';
+import { courseRoute, LIBRARY_ID } from '../platform/routes/course-routes.ts';
 import { canOpenRoute, readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
 import { useServices } from '../platform/services.ts';
@@ -17,35 +12,23 @@ import { LinkButton } from './controls/button.tsx';
 import { useLevelTitleLookup } from './level-title.ts';
 import { localize } from './module-title.ts';
 
-/** Whether the core course determines the next step. A SCORM package always follows its own order. */
-export const useCore = (afterId?: string): boolean =>
-  followsCore(useStore(useServices().progress), afterId) && readLmsPackage() === null;
-
-/** Returns the takeover that determines the next step, if any. */
-export function useTakeover(afterId?: string): Takeover | undefined {
-  const progress = useStore(useServices().progress);
-  return readLmsPackage() === null ? findFollowedTakeover(progress, afterId) : undefined;
+/** Returns the trainee's route, and their next step or the one after `afterId`, if they can open it. */
+export function useRoutePosition(afterId?: string): RoutePosition {
+  const lmsPackage = readLmsPackage();
+  const steps = lmsPackage === null ? undefined : selectSteps(lmsPackage.outline?.steps);
+  const { route, next } = findRoutePosition(useStore(useServices().progress), afterId, steps);
+  return { route, next: next !== null && canOpenRoute(getStepRoute(next)) ? next : null };
 }
 
-/** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
-export function useNextStep(afterId?: string): PathStep | null {
-  const progress = useStore(useServices().progress);
-  const steps = selectSteps(readLmsPackage()?.outline?.steps);
-  const takeover = useTakeover(afterId);
-  const isInCore = useCore(afterId);
-  if (takeover !== undefined) return findNextTakeoverStep(progress, takeover, afterId);
-  const step = isInCore ? findNextCoreStep(progress, afterId) : findNextStep(progress, afterId, steps);
-  return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
-}
+export const useNextStep = (afterId?: string): PathStep | null => useRoutePosition(afterId).next;
 
 /** Names a step's position in the core course or a takeover. Null unless the trainee follows one there. */
 export function useShortCoursePosition(stepId: string): string | null {
   const { t } = useTranslation('app');
-  const takeover = useTakeover(stepId);
-  const steps = takeover?.steps ?? coreSteps;
-  const position = { number: steps.findIndex(({ id }) => id === stepId) + 1, all: steps.length };
-  if (useCore(stepId)) return t('core.position', position);
-  return takeover === undefined ? null : t('takeover.position', position);
+  const { kind, parts } = useRoutePosition(stepId).route;
+  const steps = parts.flatMap((part) => part.steps);
+  const number = steps.findIndex(({ id }) => id === stepId) + 1;
+  return kind === 'track' ? null : t(`${kind}.position`, { number, all: steps.length });
 }
 
 interface StepLinkProps {
@@ -104,18 +87,16 @@ export function ContinueLink({
   afterId,
   ...props
 }: Omit<StepLinkProps, 'step'> & { readonly afterId: string }) {
-  const step = useNextStep(afterId);
   const { t } = useTranslation('app');
-  const takeover = useTakeover(afterId);
-  const isInCore = useCore(afterId);
-  if (takeover !== undefined && step === null) return <DescribeClusterLink takeover={takeover} {...props} />;
-  if (isInCore && step === null)
-    return (
-      <LinkButton {...props} href={hrefOf({ screen: 'course', unknown: null })}>
-        {props.children ?? t('next.chooseTrack')}
-      </LinkButton>
-    );
-  return step && <StepLink step={step} {...props} />;
+  const { route, next } = useRoutePosition(afterId);
+  if (next !== null) return <StepLink step={next} {...props} />;
+  if (route.kind === 'takeover') return <DescribeClusterLink takeover={route.takeover} {...props} />;
+  if (route.kind === 'track') return null;
+  return (
+    <LinkButton {...props} href={hrefOf(courseRoute(LIBRARY_ID))}>
+      {props.children ?? t('next.chooseTrack')}
+    </LinkButton>
+  );
 }
 
 /** Returns a function that names a step. */

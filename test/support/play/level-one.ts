@@ -48,6 +48,7 @@ export async function playLevelOne(driver: UiDriver, seed: number): Promise<void
 async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
   const { page } = driver;
   await driver.press(page.getByRole('link', { name: 'Learn', exact: true }));
+  await driver.press(page.getByRole('link', { name: 'Library', exact: true }));
   const card = await revealLab(page, '01-first-cluster', (module) => driver.press(module));
   await driver.press(card.getByRole('link', { name: 'Build your first cluster' }));
   await driver.press(page.getByText('Repeat a specific run'));

@@ -3,14 +3,14 @@ import { readLearningModules } from '../../../src/courseware/learning-path/read-
 
 const modules = readLearningModules();
 
-/** Returns the button that opens and folds a lab's module on the course map. */
+/** Returns the button that opens and folds a lab's module in the library. */
 export function moduleButton(page: Page, levelId: string): Locator {
   const module = modules.find(({ labs }) => labs.includes(levelId));
   if (module === undefined) throw new Error(`No module contains ${levelId}.`);
   return page.locator(`#module-${module.id}`);
 }
 
-/** Returns a lab's card on the course map. If its module is folded, `press` opens it first. */
+/** Returns a lab's card in the library. If its module is folded, `press` opens it first. */
 export async function revealLab(
   page: Page,
   levelId: string,

@@ -1,14 +1,28 @@
 import { levelIndex } from 'virtual:levels';
-import { describe, expect, it } from 'vitest';
-import { formatUtcDate, getDailyChallenge } from '../../../src/app/home/daily-challenge/daily-challenge.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import {
+  formatLocalDate,
+  getDailyChallenge,
+  hasReachedCase,
+} from '../../../src/app/home/daily-challenge/daily-challenge.ts';
 
 const level = (id: string, chapter: 'cases' | 'life' = 'cases') => ({ id, chapter });
 const levels = [level('09-life', 'life'), level('26-a'), level('27-b'), level('28-c')];
 
 describe('daily challenge', () => {
-  it('uses the same level and seed in every time zone', () => {
-    expect(formatUtcDate(new Date('2026-12-23T23:30:00-08:00'))).toBe('2026-12-24');
-    expect(getDailyChallenge('2026-12-24', levels)).toEqual(getDailyChallenge('2026-12-24', levels));
+  it('is offered after the introduction and the labs that its case builds on, or after the case itself', () => {
+    const id = '26-another-colleague';
+    const required = ['troubleshooting-clusters/introduction', '06-somebody-elses-cluster'];
+    const completed = [['00-first-five-minutes'], required.slice(0, 1), required.slice(1), required, [id]];
+    const offers = completed.map((steps) => hasReachedCase({ version: 1, levels: {}, steps }, id));
+    expect(offers).toEqual([false, false, false, true, true]);
+  });
+
+  it('changes at local midnight, and takes its seed from the date', () => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    vi.stubEnv('TZ', 'America/Los_Angeles');
+    expect(formatLocalDate(new Date('2026-12-23T23:30:00-08:00'))).toBe('2026-12-23');
+    expect(formatLocalDate(new Date('2026-12-24T00:30:00-08:00'))).toBe('2026-12-24');
     expect(getDailyChallenge('2026-12-24', levels)?.seed).toBe(20_261_224);
   });
 

@@ -24,8 +24,6 @@ import {
   emptyProgress,
   parseProgress,
 } from '../../../src/app/platform/progress/progress.ts';
-import { parseReviewSchedule } from '../../../src/app/platform/progress/review-schedule.ts';
-import { listSkillProgress } from '../../../src/app/platform/progress/skills.ts';
 import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
 import type { AppServices } from '../../../src/app/platform/services.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
@@ -178,20 +176,6 @@ describe('a diagnosis', () => {
       levels: { [CASE]: { medal: 'gold', diagnosis: 3, realTimeMedal: 'tin' } },
     });
     expect(levels[CASE]).toStrictEqual({ medal: 'gold', bestLostUserMs: null, runs: 0, wins: 0 });
-  });
-
-  it('counts toward the skills of its level', () => {
-    const levels = [
-      { id: CASE, course: { minutes: 5, difficulty: 1, skills: ['diagnosis'], buildsOn: [] } },
-    ] as const;
-    const skills = [emptyProgress, afterWrong, afterCorrect].flatMap((progress) =>
-      listSkillProgress(levels, progress, parseReviewSchedule(null), new Date(0)),
-    );
-    expect(skills.map(({ diagnosed, reported }) => `${diagnosed}/${reported}`)).toEqual([
-      '0/0',
-      '0/1',
-      '1/1',
-    ]);
   });
 
   it('reaches the instructor only after the incident is closed', () => {

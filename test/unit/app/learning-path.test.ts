@@ -27,13 +27,20 @@ import {
   pathSteps,
   selectSteps,
 } from '../../../src/app/platform/progress/learning-path.ts';
+import {
+  findRoutePosition,
+  getRouteProgress,
+  learningRoutes,
+} from '../../../src/app/platform/progress/learning-routes.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
 import { isTaughtInModule } from '../../../src/app/platform/progress/module-questions.ts';
 import { recommendNextLevel } from '../../../src/app/platform/progress/next-level.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/platform/progress/progress.ts';
 import { suggestStartingModule } from '../../../src/app/platform/progress/starting-module.ts';
 import { findLabForQuestion } from '../../../src/app/platform/progress/topic-labs.ts';
-import { getTrackProgress, tracks } from '../../../src/app/platform/progress/tracks.ts';
+
+const tracks = learningRoutes.filter(({ kind }) => kind === 'track');
+
 import { moduleRoute } from '../../../src/app/platform/routes/module-route.ts';
 import { hrefOf, parseRoute } from '../../../src/app/platform/routes/route.ts';
 import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
@@ -100,7 +107,14 @@ describe('the modules', () => {
 describe('a lab number', () => {
   it('follows from the position on the path', () => {
     const ids = ['00-first-five-minutes', '39-one-licence', '65-tripped-breaker', 'own.39-one-licence'];
-    expect(ids.map(formatLabNumber)).toEqual(['1.1', '10.2', '11.12', null]);
+    expect(ids.map(formatLabNumber)).toEqual(['1.1', '10.2', '11.9', null]);
+  });
+
+  it('has no gaps along a track', () => {
+    for (const { module, steps } of tracks.flatMap(({ parts }) => parts)) {
+      const numbers = steps.flatMap(({ id }) => formatLabNumber(id) ?? []);
+      expect(numbers).toEqual(numbers.map((_, index) => `${module?.number}.${index + 1}`));
+    }
   });
 });
 
@@ -211,9 +225,9 @@ describe('the core course', () => {
 });
 
 it('the tracks divide the modules in order, and count the labs that the core has completed', () => {
-  expect(tracks.flatMap(({ modules }) => modules)).toEqual(moduleIndex);
+  expect(tracks.flatMap(({ parts }) => parts.map(({ module }) => module))).toEqual(moduleIndex);
   const progress = won(['66-overnight-work', '55-design-small-office']);
-  expect(tracks.map((track) => getTrackProgress(progress, track).done)).toEqual([0, 1, 1, 0]);
+  expect(tracks.map((track) => getRouteProgress(progress, track.parts).done)).toEqual([0, 1, 1, 0]);
 });
 
 describe('progress on the path', () => {
@@ -320,4 +334,11 @@ describe('the placement test', () => {
     expect(suggestStartingModule(correct)).toEqual(expected);
     expect(suggestStartingModule([...correct, ...missed('49-on-call-shift')])).toEqual(expected);
   });
+});
+
+it('a SCORM package keeps its own order, whichever route the trainee has followed', () => {
+  const progress = moveToStep(emptyProgress, coreSteps[2] ?? expect.fail());
+  const outline = selectSteps(['20-glass-doors', '19-four-ways-in']);
+  expect(findRoutePosition(progress).next?.id).toBe('51-cable-the-cluster');
+  expect(findRoutePosition(progress, undefined, outline).next?.id).toBe('20-glass-doors');
 });

@@ -78,7 +78,8 @@ describe('routes', () => {
   });
 
   it('opens the course map for the link of the former short course', () => {
-    expect(parseRoute('#/short-course', [])).toEqual({ screen: 'course', unknown: null });
+    expect(hrefOf(parseRoute('#/short-course', []))).toBe('#/course/core');
+    expect(hrefOf(parseRoute('#/skills', []))).toBe('#/course/library');
   });
 
   it('opens the title screen if the URL has no hash', () => {

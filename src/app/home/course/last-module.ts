@@ -5,7 +5,7 @@ import { readSessionValue, writeSessionValue } from '../../platform/store/sessio
 
 const KEY = 'last-module';
 
-/** Remembers the module of the lab, introduction or check on screen, so that the course map can open it. */
+/** Remembers the module of the lab, introduction or check on screen, so that the library can open it. */
 export function useRememberModule(route: Route): void {
   const labModuleId = 'levelId' in route ? findModuleOfLevel(route.levelId)?.id : undefined;
   const moduleId = route.screen === 'learn' ? route.moduleId : labModuleId;

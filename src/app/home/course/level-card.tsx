@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
+import { offersMark } from '../../platform/progress/course-order.ts';
+import { getLevelProgress } from '../../platform/progress/progress.ts';
 import { readLmsPackage } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
@@ -17,12 +19,10 @@ import { ArchivedRunList } from './archived-run-list.tsx';
 import type { CourseLevel } from './use-course-levels.ts';
 import './level-card.css';
 
-/** A course map tile with a level's summary and best result. Its title links to the briefing. */
+/** A library tile with a level's summary and best result. Its title links to the briefing. */
 export function LevelCard(props: {
   readonly level: CourseLevel;
   readonly onArchiveChange: () => void;
-  /** Also shows the number in the level's ID, which the manual and the command line use. */
-  readonly showsLevelNumber?: boolean;
   /** Extra content, shown below the links. */
   readonly children?: ReactNode;
 }) {
@@ -51,7 +51,7 @@ export function LevelCard(props: {
         <LevelMetadataLine levelId={id} />
         <div className="course-card-result">
           <BestResult level={props.level} />
-          {props.showsLevelNumber && <p>{t('course.level', { number: formatLevelNumber(id) })}</p>}
+          <LabMark levelId={id} titleId={titleId} />
         </div>
       </div>
       <div className="course-card-actions">
@@ -61,6 +61,25 @@ export function LevelCard(props: {
         {props.children}
       </div>
     </Card>
+  );
+}
+
+/** Shows a lab's mark or, if the lab is completed without it, links to the run that earns it. */
+export function LabMark({ levelId, titleId }: { readonly levelId: string; readonly titleId: string }) {
+  const { t } = useTranslation('app');
+  const { wins, hasMark } = getLevelProgress(useStore(useServices().progress), levelId);
+  if (hasMark)
+    return (
+      <span className="course-mark">
+        <span aria-hidden="true">✦ </span>
+        {t('course.mark')}
+      </span>
+    );
+  if (wins === 0 || !offersMark(levelId)) return null;
+  return (
+    <a href={hrefOf({ screen: 'briefing', levelId, onYourOwn: true })} aria-describedby={titleId}>
+      {t('course.onYourOwn')}
+    </a>
   );
 }
 

@@ -5,23 +5,9 @@ import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { useStepTitle } from '../../shell/continue-link.tsx';
 import { Card } from '../../shell/controls/card.tsx';
-import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
+import { StepMetadataLine } from '../../shell/level-metadata-line.tsx';
 
-/** Shows how long a step is. */
-export function StepMetadataLine({ step: { id, kind, module } }: { readonly step: PathStep }) {
-  const { t } = useTranslation('app');
-  if (kind === 'lab') return <LevelMetadataLine levelId={id} />;
-  if (kind === 'firstQuarter') return null;
-  return (
-    <p className="course-line">
-      {kind === 'check'
-        ? t('course.questions', { questions: module.checkLength })
-        : t('course.minutes', { minutes: module.introductionMinutes })}
-    </p>
-  );
-}
-
-/** A course map row for a module's introduction or check. */
+/** A library row for a module's introduction or check. */
 export function StepCard({ step }: { readonly step: PathStep }) {
   const { t } = useTranslation('app');
   const isCompleted = isStepCompleted(useStore(useServices().progress), step);

@@ -1,11 +1,12 @@
-import type { ModuleIndexEntry } from 'virtual:learning-path';
+import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
 import type { Skill } from '#levels';
 import { toYearLevelId } from '#session/activities';
 import {
+  findLevel,
   findModuleOfLevel,
   formatLabNumber,
-  levelsInTeachingOrder,
+  listNumberedLabs,
 } from '../../platform/progress/course-order.ts';
 import { getLevelProgress, type LevelProgress } from '../../platform/progress/progress.ts';
 import { useServices } from '../../platform/services.ts';
@@ -27,7 +28,7 @@ export interface CourseLevel extends SearchableLevel {
   readonly state: 'mastered' | 'running' | 'open';
 }
 
-/** Returns the built-in levels in teaching order, and the custom levels sorted by ID. */
+/** Returns the built-in levels by lab number, and the custom levels sorted by ID. */
 export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
   readonly builtIn: readonly CourseLevel[];
   readonly custom: readonly CourseLevel[];
@@ -61,7 +62,7 @@ export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
     };
   };
   return {
-    builtIn: levelsInTeachingOrder.map(({ id, course }) => describe(id, course?.skills)),
+    builtIn: moduleIndex.flatMap(listNumberedLabs).map((id) => describe(id, findLevel(id)?.course?.skills)),
     custom: Object.keys(customLevels)
       .sort()
       .map((id) => describe(id, customLevels[id]?.course?.skills)),

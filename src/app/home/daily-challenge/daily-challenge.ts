@@ -1,5 +1,8 @@
 import { drawRandom } from '#kernel';
 import type { ChapterId } from '#levels';
+import { findLevel, findModuleOfLevel } from '../../platform/progress/course-order.ts';
+import { isCompleted } from '../../platform/progress/learning-path.ts';
+import type { Progress } from '../../platform/progress/progress.ts';
 
 /** The level and seed for one day's challenge. */
 export interface DailyChallenge {
@@ -7,8 +10,16 @@ export interface DailyChallenge {
   readonly seed: number;
 }
 
-/** Returns the UTC date, such as `2026-12-23`. */
-export const formatUtcDate = (now: Date): string => now.toISOString().slice(0, 10);
+/** Returns the local date, such as `2026-12-23`. */
+export const formatLocalDate = (now: Date): string =>
+  new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+
+/** Whether the trainee has completed a case, or its module's introduction and the labs that it builds on. */
+export function hasReachedCase(progress: Progress, levelId: string): boolean {
+  const introduction = `${findModuleOfLevel(levelId)?.id}/introduction`;
+  const required = [introduction, ...(findLevel(levelId)?.course?.buildsOn ?? [])];
+  return isCompleted(progress, levelId) || required.every((id) => isCompleted(progress, id));
+}
 
 /** Later levels stay out of the draw, because a longer list would change the challenge of every date. */
 const LAST_LEVEL_NUMBER = 60;

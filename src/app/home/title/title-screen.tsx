@@ -1,32 +1,28 @@
 import { useTranslation } from 'react-i18next';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
-import { hasSkippedLab } from '../../platform/progress/core-course.ts';
-import { getTrackProgress, tracks } from '../../platform/progress/tracks.ts';
+import { learningRoutes } from '../../platform/progress/learning-routes.ts';
+import { courseRoute, LIBRARY_ID } from '../../platform/routes/course-routes.ts';
 import { hasDiskCopy, isFromClassServer } from '../../platform/routes/page-host.ts';
 import { hrefOf } from '../../platform/routes/route.ts';
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { evictsStorageAfterAWeek } from '../../platform/store/storage-persistence.ts';
-import { StepLink, useCore, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
 import { LinkButton } from '../../shell/controls/button.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
-import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { PrivacyButton } from '../../shell/privacy-button.tsx';
 import { useCourseRoute } from '../../shell/use-course-route.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
+import { useSuggestion } from '../../shell/use-suggestion.ts';
+import { describeRoute } from '../course/route-list.tsx';
 import './title.css';
 
-/** The start screen, with the next step and the tracks. */
+/** The start screen, with the game's suggestion and the other ways to begin. */
 export function TitleScreen() {
   const { t } = useTranslation('app');
-  const textsOf = useLevelTitleLookup();
   const runs = useLatestRuns();
   const progress = useStore(useServices().progress);
-  const running = runs?.find((run) => run.outcome === 'running' && !hasSkippedLab(progress, run.levelId));
-  const step = useNextStep();
-  const isInCore = useCore();
-  const titleOf = useStepTitle();
-  const courseRoute = useCourseRoute();
+  const { today } = useSuggestion();
+  const classRoute = useCourseRoute();
   // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0 && !progress.position;
   const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek() && !hasDiskCopy();
@@ -46,9 +42,9 @@ export function TitleScreen() {
         <StorageWarning />
         <nav aria-label={t('title.menu')}>
           <ul className="title-menu">
-            {courseRoute !== null && (
+            {classRoute !== null && (
               <li>
-                <LinkButton className="title-choice" kind="primary" href={hrefOf(courseRoute)}>
+                <LinkButton className="title-choice" kind="primary" href={hrefOf(classRoute)}>
                   {t('title.yourCourse')}
                 </LinkButton>
               </li>
@@ -57,47 +53,22 @@ export function TitleScreen() {
               <li>
                 <LinkButton
                   className="title-choice"
-                  kind={courseRoute === null ? 'primary' : undefined}
+                  kind={classRoute === null ? 'primary' : undefined}
                   href={hrefOf({ screen: 'class', pin: null })}
                 >
                   {t('title.class')}
                 </LinkButton>
               </li>
             )}
-            {running !== undefined && (
-              <li>
-                <LinkButton
-                  className="title-choice"
-                  kind={nextKind}
-                  href={hrefOf({ screen: 'play', levelId: running.levelId, seed: null })}
-                >
-                  {t('title.continue')}
-                  <small>{textsOf(running.levelId).title}</small>
-                </LinkButton>
-              </li>
-            )}
-            {running === undefined && step !== null && (
-              <li>
-                <StepLink step={step} kind={nextKind} className="title-choice">
-                  {t(isNew ? 'title.start' : 'title.continue')}
-                  <small>{titleOf(step)}</small>
-                </StepLink>
-              </li>
-            )}
-            {running === undefined && step === null && (
-              <li>
-                <LinkButton
-                  className="title-choice"
-                  kind={nextKind}
-                  href={hrefOf({ screen: 'course', unknown: null })}
-                >
-                  {t(isInCore ? 'next.chooseTrack' : 'course.title')}
-                </LinkButton>
-              </li>
-            )}
+            <li>
+              <LinkButton className="title-choice" kind={nextKind} href={today.href} onClick={today.onOpen}>
+                {isNew ? t('title.start') : today.action}
+                <small>{today.title}</small>
+              </LinkButton>
+            </li>
           </ul>
         </nav>
-        <TrackLinks />
+        <OtherRoutes />
         <div className="app-row">
           <LanguageSelect />
           <PrivacyButton kind="quiet" />
@@ -109,23 +80,22 @@ export function TitleScreen() {
   );
 }
 
-function TrackLinks() {
+function OtherRoutes() {
   const { t } = useTranslation('app');
-  const progress = useStore(useServices().progress);
+  const links = learningRoutes
+    .filter(({ kind }) => kind === 'takeover')
+    .map((route) => ({ id: route.linkId, ...describeRoute(route) }))
+    .concat({ id: LIBRARY_ID, title: t('library.title'), audience: t('library.for'), lead: '' });
   return (
-    <nav className="title-tracks" aria-labelledby="title-tracks">
-      <h2 className="app-eyebrow" id="title-tracks">
-        {t('title.tracks')}
+    <nav className="title-routes" aria-labelledby="title-routes">
+      <h2 className="app-eyebrow" id="title-routes">
+        {t('title.otherRoutes')}
       </h2>
       <ul>
-        {tracks.map((track) => (
-          <li key={track.id}>
-            <a href={hrefOf({ screen: 'course', unknown: null, moduleId: track.linkId })}>
-              {t(`track.${track.id}.title`)}
-            </a>
-            <small>
-              {t(getTrackProgress(progress, track).next ? `track.${track.id}.for` : 'course.completed')}
-            </small>
+        {links.map(({ id, title, audience }) => (
+          <li key={id}>
+            <a href={hrefOf(courseRoute(id))}>{title}</a>
+            <small>{audience}</small>
           </li>
         ))}
       </ul>

@@ -1,5 +1,6 @@
 import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
+import { canPlayOnYourOwn, levelActivities } from '#session/activities';
 
 /** The built-in levels in the order in which the learning path teaches them. */
 export const levelsInTeachingOrder = moduleIndex.flatMap(({ labs }) =>
@@ -26,8 +27,20 @@ export const findModule = (moduleId: string): ModuleIndexEntry | undefined =>
 export const findModuleOfLevel = (levelId: string): ModuleIndexEntry | undefined =>
   moduleIndex.find(({ labs }) => labs.includes(levelId));
 
-/** Returns a lab's position on the learning path, such as `2.1`, or null for a custom level. */
+export const findLevel = (levelId: string) => levelIndex.find(({ id }) => id === levelId);
+
+/** Whether a built-in level can be played on your own, which is how its mark is earned. */
+export function offersMark(levelId: string): boolean {
+  const level = findLevel(levelId);
+  return level !== undefined && canPlayOnYourOwn(levelActivities[level.kind], level);
+}
+
+/** Lists a module's labs by number. The extra labs come last, so that a track counts without gaps. */
+export const listNumberedLabs = ({ labs }: ModuleIndexEntry): readonly string[] =>
+  labs.toSorted((a, b) => Number(isExtraLab(a)) - Number(isExtraLab(b)));
+
+/** Returns the number that trainees see for a lab, such as `2.1`, or null for a custom level. */
 export function formatLabNumber(levelId: string): string | null {
   const module = findModuleOfLevel(levelId);
-  return module === undefined ? null : `${module.number}.${module.labs.indexOf(levelId) + 1}`;
+  return module === undefined ? null : `${module.number}.${listNumberedLabs(module).indexOf(levelId) + 1}`;
 }

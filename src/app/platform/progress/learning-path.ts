@@ -15,6 +15,8 @@ export interface PathStep {
   readonly isCore?: true;
   /** The ID of the takeover as part of which the step is offered. */
   readonly takeover?: string;
+  /** What the administrator does in this step of a takeover. */
+  readonly task?: 'inspect' | 'failover' | 'patch' | 'incident';
   /** The lab that this step of the core course has replaced. Completing either one completes the step. */
   readonly formerId?: string | undefined;
 }
@@ -37,8 +39,12 @@ export function getStepRoute({ id, kind, module }: PathStep): Route {
   return kind === 'lab' ? { screen: 'briefing', levelId: id } : moduleRoute(module.id, kind);
 }
 
+/** Whether the trainee has completed the level, introduction or check with this ID. */
+export const isCompleted = (progress: Progress, id: string): boolean =>
+  getLevelProgress(progress, id).wins > 0 || progress.steps?.includes(id) === true;
+
 export const isStepCompleted = (progress: Progress, { id, formerId = id }: PathStep): boolean =>
-  [id, formerId].some((one) => getLevelProgress(progress, one).wins > 0 || progress.steps?.includes(one));
+  isCompleted(progress, id) || isCompleted(progress, formerId);
 
 /** Lists the steps that a module's progress counts. Once the required steps are completed, no lab is left open. */
 export function listCountedSteps(progress: Progress, module: ModuleIndexEntry): readonly PathStep[] {

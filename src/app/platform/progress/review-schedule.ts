@@ -30,7 +30,11 @@ export function parseReviewSchedule(value: unknown): ReviewSchedule {
   };
 }
 
-const timeOf = (date: Date | null | undefined): number => new Date(date ?? Number.NaN).getTime();
+/** Returns a level's key in the review schedule. The prefix separates it from question IDs. */
+export const levelReviewKey = (levelId: string): string => `level:${levelId}`;
+
+/** Returns a card's date in ms, or NaN if it is absent. A stored date is a string. */
+export const timeOf = (date: Date | null | undefined): number => new Date(date ?? Number.NaN).getTime();
 
 /**
  * Returns a valid card unchanged and resets a corrupt one, keeping its due date and answer counts. A card
@@ -82,9 +86,9 @@ export const queueForReview = (reviews: ReviewSchedule, id: string, now: Date): 
 export const isReviewed = ({ cards }: ReviewSchedule, id: string): boolean => (cards[id]?.reps ?? 0) > 0;
 
 /** Questions that are due for review or new (`fresh`). `known` counts answered ones that are not due yet. */
-export interface ReviewQueue {
-  readonly due: readonly ExamQuestion[];
-  readonly fresh: readonly ExamQuestion[];
+export interface ReviewQueue<Question = ExamQuestion> {
+  readonly due: readonly Question[];
+  readonly fresh: readonly Question[];
   readonly known: number;
 }
 
@@ -92,19 +96,19 @@ export interface ReviewQueue {
  * Returns the due questions, most overdue first, and the new questions in the given order. A question without
  * a card is due if it is the successor of a retired question that is due.
  */
-export function getReviewQueue(
-  questions: readonly ExamQuestion[],
+export function getReviewQueue<Question extends Pick<ExamQuestion, 'id'>>(
+  questions: readonly Question[],
   { cards }: ReviewSchedule,
   now: Date,
   successors: Readonly<Record<string, string>> = {},
-): ReviewQueue {
+): ReviewQueue<Question> {
   const inherited = new Map<string, number>();
   for (const [retired, successor] of Object.entries(successors)) {
     const at = timeOf(cards[retired]?.due);
     if (at <= (inherited.get(successor) ?? now.getTime())) inherited.set(successor, at);
   }
-  const dueOf = ({ id }: ExamQuestion) => (cards[id] ? timeOf(cards[id].due) : (inherited.get(id) ?? 0));
-  const isScheduled = ({ id }: ExamQuestion) => cards[id] !== undefined || inherited.has(id);
+  const dueOf = ({ id }: Question) => (cards[id] ? timeOf(cards[id].due) : (inherited.get(id) ?? 0));
+  const isScheduled = ({ id }: Question) => cards[id] !== undefined || inherited.has(id);
   const scheduled = questions.filter(isScheduled);
   const due = scheduled
     .filter((item) => dueOf(item) <= now.getTime())

@@ -1,8 +1,7 @@
 import type { ScoreReport } from '#domain';
 import { openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { parseReviewSchedule, recordReview } from './review-schedule.ts';
-import { levelReviewKey } from './skills.ts';
+import { levelReviewKey, parseReviewSchedule, recordReview } from './review-schedule.ts';
 
 /**
  * Schedules a level for review. A gold or silver medal results in a longer interval. In a case, the diagnosis

@@ -13,7 +13,7 @@ export interface Takeover {
   readonly id: 'legacy' | 'current';
   /** The template from which the trainee describes their own cluster at the end. */
   readonly template: SandboxTemplateId;
-  readonly steps: readonly (PathStep & { readonly task: Task })[];
+  readonly steps: readonly PathStep[];
 }
 
 const defineTakeover = (

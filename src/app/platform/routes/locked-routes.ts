@@ -8,7 +8,6 @@ const revealsAnswers = {
   certificate: false,
   trainer: false,
   learn: true,
-  skills: true,
   briefing: true,
   play: true,
   debrief: true,

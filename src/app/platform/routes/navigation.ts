@@ -28,7 +28,6 @@ const sectionByScreen = {
   title: null,
   course: 'course',
   learn: 'course',
-  skills: 'course',
   briefing: 'course',
   play: 'course',
   debrief: 'course',

@@ -1,10 +1,11 @@
+import { CORE_ROUTE_ID, courseRoute, LIBRARY_ID } from './course-routes.ts';
 import { type ModuleRoute, moduleHref, parseModuleRoute } from './module-route.ts';
 import { CHALLENGE_DESIGN, type DescribedId, parseSandboxId, type SandboxId } from './sandbox-ids.ts';
 
 /** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
   | { readonly screen: 'title' }
-  /** `unknown` is an unrecognized URL fragment for the course map to report. `moduleId` opens a module. */
+  /** `unknown` is an unrecognized URL fragment for the course map to report. See `courseRoute` for `moduleId`. */
   | { readonly screen: 'course'; readonly unknown: string | null; readonly moduleId?: string }
   | ModuleRoute
   /** `seed` presets the seed of the run that the briefing starts. */
@@ -30,8 +31,6 @@ export type Route =
   /** The custom level editor. */
   | { readonly screen: 'editor'; readonly levelId: string }
   | { readonly screen: 'settings' }
-  /** The player's skills and the reviews that are due. */
-  | { readonly screen: 'skills' }
   /** Practice questions. `path` selects a subpage, such as an exam. */
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
   /** The list of exams. Each exam's own pages are `practice` routes. */
@@ -80,7 +79,7 @@ export const MAX_SEED = 0xffff_ffff;
 const CUSTOM_LEVEL_ID = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
 
 /** The screens that have no parameters. */
-const PLAIN_SCREENS = ['settings', 'skills', 'exams'] as const;
+const PLAIN_SCREENS = ['settings', 'exams'] as const;
 
 /** Parses a URL fragment. An unrecognized fragment yields the course map with `unknown` set. */
 export function parseRoute(hash: string, levelIds: readonly string[]): Route {
@@ -99,7 +98,9 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (rest.length > 0 && !isYearRun) return unknown;
   if (levelId === undefined) {
     if (screen === undefined) return { screen: 'title' };
-    if (screen === 'course' || screen === 'short-course') return { screen: 'course', unknown: null };
+    if (screen === 'course') return courseRoute();
+    if (screen === 'short-course') return courseRoute(CORE_ROUTE_ID);
+    if (screen === 'skills') return courseRoute(LIBRARY_ID);
     if (screen === 'certificate') return { screen, code: null };
     const plain = PLAIN_SCREENS.find((one) => one === screen);
     return plain === undefined ? unknown : { screen: plain };
@@ -128,7 +129,6 @@ export function hrefOf(route: Route): string {
     case 'course':
       return `#/course${route.moduleId === undefined ? '' : `/${route.moduleId}`}`;
     case 'settings':
-    case 'skills':
     case 'exams':
       return `#/${route.screen}`;
     case 'learn':

@@ -1,4 +1,5 @@
 import type { Exam, ExamObjective } from '#exam';
+import { courseRoute } from './course-routes.ts';
 import type { Route } from './route.ts';
 
 /** The first path segment of the study pages. It must not be used as an exam ID. */
@@ -27,6 +28,13 @@ export const PLACEMENT_ROUTE = studyRoute('placement');
 export const ASSESSMENT_ROUTE = studyRoute('assessment');
 export const QUIZ_SETUP_ROUTE = studyRoute('new-quiz');
 export const QUIZ_ROUTE = studyRoute('quiz');
+
+/** The scope of a practice question that is one of today's suggested questions. */
+export const DUE_SCOPE = 'due';
+
+/** Returns the route to one of today's questions, or back to the course map if none remains. */
+export const dueQuestionRoute = (id: string | undefined): Route =>
+  id === undefined ? courseRoute() : { screen: 'practice', path: ['question', id, '_', '_', DUE_SCOPE] };
 
 export const modulePracticeRoute = (moduleId: string): Route => studyRoute('module', moduleId);
 

@@ -4,8 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
 import { createRandomSeed } from '../../game/random-seed.ts';
 import { getAnswerGrade } from '../../platform/progress/answer-history.ts';
-import { PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
+import { listDueQuestions } from '../../platform/progress/suggestion.ts';
+import { courseRoute } from '../../platform/routes/course-routes.ts';
+import { DUE_SCOPE, dueQuestionRoute, PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
+import { useServices } from '../../platform/services.ts';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
@@ -24,6 +27,12 @@ export function QuestionPage(props: { readonly stores: StudyStores; readonly rou
   const { stores, route } = props;
   const { id, seed, answer, scope } = route;
   const item = stock.items.find((one) => one.id === id);
+  const { progress } = useServices();
+  const getNextRoute = () => {
+    const schedule = stores.schedule.get();
+    if (scope !== DUE_SCOPE) return getNextQuestionRoute(scope, schedule);
+    return dueQuestionRoute(listDueQuestions({ progress: progress.get(), schedule }, new Date())[0]);
+  };
   useRevealedKey(stores, id, item !== undefined && answer.length > 0);
   useEffect(() => {
     if (route.seed === null) navigate(questionRoute({ ...route, seed: createRandomSeed() }), 'replace');
@@ -40,8 +49,8 @@ export function QuestionPage(props: { readonly stores: StudyStores; readonly rou
         void recordAnswers(stores, [{ id, outcome: getAnswerGrade(item, given) }]);
         navigate(questionRoute({ ...route, answer: given }), 'replace');
       }}
-      onNext={() => navigate(getNextQuestionRoute(scope, stores.schedule.get()), 'replace')}
-      onEnd={() => navigate(getPracticeEndRoute(scope), 'replace')}
+      onNext={() => navigate(getNextRoute(), 'replace')}
+      onEnd={() => navigate(scope === DUE_SCOPE ? courseRoute() : getPracticeEndRoute(scope), 'replace')}
     />
   );
 }

@@ -1,16 +1,23 @@
 import { useTranslation } from 'react-i18next';
-import { getModuleStep } from '../../platform/progress/learning-path.ts';
+import { getModuleStep, isStepCompleted } from '../../platform/progress/learning-path.ts';
 import { type PlacementAnswer, suggestStartingModule } from '../../platform/progress/starting-module.ts';
-import { StepLink } from '../../shell/continue-link.tsx';
+import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
+import { StepLink, useNextStep } from '../../shell/continue-link.tsx';
 import { Card } from '../../shell/controls/card.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
+import { SuggestionCard } from '../../shell/suggestion-card.tsx';
 import '../../shell/next-card.css';
 
-/** Suggests where to join the learning path after the placement test. */
+/** Shows where the placement test places the trainee. After they join that module, it shows the game's suggestion. */
 export function StartingModuleCard({ answers }: { readonly answers: readonly PlacementAnswer[] }) {
   const { t } = useTranslation('learn');
   const { module, reason } = suggestStartingModule(answers);
+  const progress = useStore(useServices().progress);
+  const next = useNextStep();
   if (module === undefined) return null;
+  const introduction = getModuleStep(module, 'introduction');
+  if (next?.module === module || isStepCompleted(progress, introduction)) return <SuggestionCard />;
   return (
     <Card as="section" className="next-card" aria-labelledby="starting-module">
       <div>
@@ -20,7 +27,7 @@ export function StartingModuleCard({ answers }: { readonly answers: readonly Pla
         <p className="next-name">{formatModuleTitle(module)}</p>
         <p>{t(`placement.${reason}`)}</p>
       </div>
-      <StepLink step={getModuleStep(module, 'introduction')} kind="primary" />
+      <StepLink step={introduction} kind="primary" />
     </Card>
   );
 }

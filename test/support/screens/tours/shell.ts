@@ -43,6 +43,8 @@ const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
   await page.getByRole('alert').waitFor();
   await check('settings, truncated file');
   await goToRoute(page, baseUrl, '#/course');
+  await check('course');
+  await goToRoute(page, baseUrl, '#/course/library');
   await page.getByRole('searchbox').fill('no such level');
   await check('course, no matches');
   await goToRoute(page, baseUrl, '#/exams');
@@ -70,7 +72,7 @@ const savedRuns = pageTour(
     await page.reload();
     await page.getByRole('link', { name: 'Continue' }).waitFor();
     await check('title, with a run');
-    await openRoute(page, baseUrl, '#/course');
+    await openRoute(page, baseUrl, '#/course/library');
     await revealLab(page, DEFAULT_LEVEL_ID);
     await page.getByRole('link', { name: 'Continue (seed' }).waitFor();
     await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
