@@ -63,7 +63,7 @@ activities:
     introduction: quorum
     start: "09:20"
     minutes: 25
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 14-the-wizard-does-it, day: 2, start: "09:45", minutes: 25 }
   - { lab: 23-the-smallest-disk, day: 2, start: "10:10", minutes: 30 }
@@ -182,17 +182,17 @@ activities:
     breakBefore: 15
     start: "10:35"
     minutes: 30
-    realTime: true
+    onYourOwn: true
     answerHint: false
-  - { lab: 28-the-red-light, day: 4, start: "11:05", minutes: 30, realTime: true, answerHint: false }
-  - { lab: 29-after-the-alarm, day: 4, start: "11:35", minutes: 30, realTime: true, answerHint: false }
+  - { lab: 28-the-red-light, day: 4, start: "11:05", minutes: 30, onYourOwn: true, answerHint: false }
+  - { lab: 29-after-the-alarm, day: 4, start: "11:35", minutes: 30, onYourOwn: true, answerHint: false }
   - { lab: 30-slow-to-come-back, day: 4, minutes: 30, optional: true, weight: 0 }
   - lab: 33-all-lamps-green
     day: 4
     breakBefore: 60
     start: "13:05"
     minutes: 30
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 34-the-night-shift, day: 4, minutes: 25, optional: true, weight: 0 }
   - { lab: 35-one-after-the-other, day: 4, minutes: 25, optional: true, weight: 0 }
@@ -208,25 +208,25 @@ activities:
     introduction: troubleshooting-exchange
     start: "13:50"
     minutes: 25
-    realTime: true
+    onYourOwn: true
     answerHint: false
-  - { lab: 32-every-second-click, day: 4, start: "14:15", minutes: 25, realTime: true, answerHint: false }
+  - { lab: 32-every-second-click, day: 4, start: "14:15", minutes: 25, onYourOwn: true, answerHint: false }
   - { lab: 50-webmail-tickets, day: 4, minutes: 25, optional: true, weight: 0 }
   - lab: 41-a-helping-hand
     day: 4
     breakBefore: 15
     start: "14:55"
     minutes: 25
-    realTime: true
+    onYourOwn: true
     answerHint: false
-  - { lab: 47-failover-test, day: 4, start: "15:20", minutes: 25, realTime: true, answerHint: false }
-  - { lab: 43-log-drive-filling-up, day: 4, start: "15:45", minutes: 35, realTime: true, answerHint: false }
+  - { lab: 47-failover-test, day: 4, start: "15:20", minutes: 25, onYourOwn: true, answerHint: false }
+  - { lab: 43-log-drive-filling-up, day: 4, start: "15:45", minutes: 35, onYourOwn: true, answerHint: false }
   - lab: 45-corrupt-database
     day: 4
     breakBefore: 10
     start: "16:30"
     minutes: 30
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 48-shared-disk, day: 4, minutes: 25, optional: true, weight: 0 }
 
@@ -237,17 +237,17 @@ activities:
     introduction: on-call
     start: "09:15"
     minutes: 25
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 75-one-technician, day: 5, minutes: 25, optional: true, weight: 0 }
-  - { lab: 40-comes-and-goes, day: 5, start: "09:40", minutes: 30, realTime: true, answerHint: false }
+  - { lab: 40-comes-and-goes, day: 5, start: "09:40", minutes: 30, onYourOwn: true, answerHint: false }
   - lab: 37-half-an-hour
     day: 5
     breakBefore: 10
     start: "10:20"
     minutes: 45
     weight: 2
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 38-an-hour, day: 5, minutes: 90, optional: true, weight: 0 }
   - lab: 49-on-call-shift
@@ -256,7 +256,7 @@ activities:
     start: "11:15"
     minutes: 70
     weight: 2
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - lab: 55-design-small-office
     day: 5

@@ -6,5 +6,5 @@ activities:
   - { lab: 69-two-nodes-and-a-witness, minutes: 20 }
   - { lab: 70-patch-with-a-drain, minutes: 25 }
   - { lab: 71-failed-witness, breakBefore: 15, minutes: 30, weight: 0 }
-  - { lab: 72-lost-site, minutes: 30, realTime: true, answerHint: false }
-  - { lab: 73-quarantined-node, minutes: 30, realTime: true, answerHint: false }
+  - { lab: 72-lost-site, minutes: 30, onYourOwn: true, answerHint: false }
+  - { lab: 73-quarantined-node, minutes: 30, onYourOwn: true, answerHint: false }

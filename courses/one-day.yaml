@@ -67,7 +67,7 @@ activities:
     introduction: troubleshooting-clusters
     start: "15:05"
     minutes: 30
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 28-the-red-light, minutes: 25, optional: true, weight: 0 }
   - lab: 36-fifteen-minutes
@@ -75,6 +75,6 @@ activities:
     introduction: on-call
     start: "15:45"
     minutes: 25
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { exam: clusters-in-brief, breakBefore: 10, start: "16:20", weight: 3 }

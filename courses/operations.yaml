@@ -38,16 +38,16 @@ activities:
     minutes: 25
     weight: 0
   - { lab: 41-a-helping-hand, minutes: 25, optional: true, weight: 0 }
-  - { lab: 47-failover-test, breakBefore: 60, start: "13:15", minutes: 30, realTime: true, answerHint: false }
-  - { lab: 43-log-drive-filling-up, start: "13:45", minutes: 35, realTime: true, answerHint: false }
+  - { lab: 47-failover-test, breakBefore: 60, start: "13:15", minutes: 30, onYourOwn: true, answerHint: false }
+  - { lab: 43-log-drive-filling-up, start: "13:45", minutes: 35, onYourOwn: true, answerHint: false }
   - { lab: 31-half-the-house, minutes: 25, optional: true, weight: 0 }
   - lab: 45-corrupt-database
     breakBefore: 15
     start: "14:35"
     minutes: 30
-    realTime: true
+    onYourOwn: true
     answerHint: false
-  - { lab: 48-shared-disk, start: "15:05", minutes: 25, realTime: true, answerHint: false }
+  - { lab: 48-shared-disk, start: "15:05", minutes: 25, onYourOwn: true, answerHint: false }
   - lab: 49-on-call-shift
     breakBefore: 10
     teaching: 10
@@ -55,5 +55,5 @@ activities:
     start: "15:50"
     minutes: 70
     weight: 2
-    realTime: true
+    onYourOwn: true
     answerHint: false

@@ -60,7 +60,7 @@ activities:
     introduction: quorum
     start: "15:10"
     minutes: 25
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 14-the-wizard-does-it, day: 1, minutes: 25, optional: true, weight: 0 }
   - { lab: 13-majority-over-two-sites, day: 1, start: "15:35", minutes: 35 }
@@ -147,8 +147,8 @@ activities:
     start: "09:15"
     minutes: 25
     weight: 0
-  - { lab: 28-the-red-light, day: 3, start: "09:40", minutes: 30, realTime: true, answerHint: false }
-  - { lab: 29-after-the-alarm, day: 3, start: "10:10", minutes: 30, realTime: true, answerHint: false }
+  - { lab: 28-the-red-light, day: 3, start: "09:40", minutes: 30, onYourOwn: true, answerHint: false }
+  - { lab: 29-after-the-alarm, day: 3, start: "10:10", minutes: 30, onYourOwn: true, answerHint: false }
   - { lab: 33-all-lamps-green, day: 3, minutes: 25, optional: true, weight: 0 }
   - lab: 31-half-the-house
     day: 3
@@ -157,9 +157,9 @@ activities:
     introduction: troubleshooting-exchange
     start: "11:10"
     minutes: 30
-    realTime: true
+    onYourOwn: true
     answerHint: false
-  - { lab: 45-corrupt-database, day: 3, start: "11:40", minutes: 30, realTime: true, answerHint: false }
+  - { lab: 45-corrupt-database, day: 3, start: "11:40", minutes: 30, onYourOwn: true, answerHint: false }
   - { lab: 43-log-drive-filling-up, day: 3, minutes: 30, optional: true, weight: 0 }
   - { lab: 47-failover-test, day: 3, minutes: 25, optional: true, weight: 0 }
   - lab: 37-half-an-hour
@@ -170,7 +170,7 @@ activities:
     start: "13:20"
     minutes: 45
     weight: 2
-    realTime: true
+    onYourOwn: true
     answerHint: false
   - { lab: 40-comes-and-goes, day: 3, minutes: 25, optional: true, weight: 0 }
   - { exam: exchange-clusters, day: 3, breakBefore: 15, start: "14:20", weight: 15 }

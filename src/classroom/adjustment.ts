@@ -55,5 +55,6 @@ export const adjustOptions = <Options extends { readonly [Name in keyof LabOptio
 ): Options => ({
   ...options,
   ...(isRealTimeExempt && { realTime: false }),
+  ...(isRealTimeExempt && options.onYourOwn && { onYourOwn: false }),
   ...(isAnswerHintAllowed && { answerHint: true }),
 });

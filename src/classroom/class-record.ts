@@ -96,6 +96,8 @@ const labOptionsSchema = readonlyObject({
   answerHint: z.exactOptional(z.boolean()),
   /** Whether a restart keeps the seed under grading version 2. Absent in labs from earlier releases. */
   fixedSeed: z.exactOptional(z.boolean()),
+  /** Whether trainees do the lab on their own. It takes precedence over `realTime`. */
+  onYourOwn: z.exactOptional(z.boolean()),
 });
 export type LabOptions = z.infer<typeof labOptionsSchema>;
 
@@ -106,6 +108,7 @@ export const DEFAULT_LAB_OPTIONS: Required<LabOptions> = {
   realTime: false,
   answerHint: true,
   fixedSeed: false,
+  onYourOwn: false,
 };
 
 /** The stored and wire format of the settings of a lab, quiz, exam or course. */

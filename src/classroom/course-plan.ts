@@ -55,7 +55,12 @@ const labFields = {
   clusterView: z
     .optional(z.boolean())
     .check(z.describe('`false` hides the cluster view until the run ends.')),
-  realTime: z.optional(z.boolean()).check(z.describe('`true` runs a case in real-time mode.')),
+  onYourOwn: z
+    .optional(z.boolean())
+    .check(z.describe('`true` has trainees do a lab or case on their own, from its request.')),
+  realTime: z
+    .optional(z.boolean())
+    .check(z.describe('`true` runs a case without pause and undo. Prefer `onYourOwn`.')),
   answerHint: z
     .optional(z.boolean())
     .check(z.describe('`false` withholds the hint that gives the answer to a case.')),

@@ -231,6 +231,9 @@ export function formatReportLines(report: ScoreReport, session?: Session): reado
     `Time at risk    ${formatElapsedTime(report.timeAtRiskMs)}`,
     ...(report.takenBack === undefined ? [] : [`Actions undone  ${report.takenBack}`]),
     ...(report.realTime === undefined ? [] : ['Mode            real time']),
+    ...(report.onYourOwn === undefined
+      ? []
+      : [`Mode            on your own (aids: ${report.onYourOwn.join(', ') || 'none'})`]),
     ...formatLimitLines(report),
     ...formatDiagnosisLines(report),
     ...formatAssessmentLines(report, session),

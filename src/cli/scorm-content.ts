@@ -116,12 +116,13 @@ function readPlanContent(path: string, moduleIds: readonly string[]): ContentRes
     else if (isYearId(activity.lab))
       notes.push(`The year in production ${activity.lab} is omitted: it needs a class server.`);
     else if (isKnown(activity.lab, listBuiltInLevelIds(), [...at, 'lab'])) {
-      const { lab, lesson, weight, hints, answerHint, coach, clusterView, realTime, fixedSeed } = activity;
+      const { lab, lesson, weight, hints, answerHint, coach, clusterView, onYourOwn, realTime, fixedSeed } =
+        activity;
       if (lesson !== undefined) notes.push(`${lab}: The scheduled faults and messages are omitted.`);
       if (steps.has(lab)) notes.push(`${lab}: The lab is included once, with its last settings.`);
       const attempts = rule === 'first' ? 1 : activity.attempts;
       steps.add(lab);
-      labs[lab] = { weight, attempts, hints, answerHint, coach, clusterView, realTime, fixedSeed };
+      labs[lab] = { weight, attempts, hints, answerHint, coach, clusterView, onYourOwn, realTime, fixedSeed };
     }
   }
   if (errors.list.length > 0) return err(errors.list);

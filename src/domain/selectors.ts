@@ -734,6 +734,7 @@ export {
   listUnfixedCauses,
   listUnfixedRequiredCauseIds,
 } from './run/incident/incident-state.ts';
+export { isModeCommand } from './run/incident/mode-commands.ts';
 export { listNeglectedCauses } from './run/incident/ordered-repairs.ts';
 export { isPossibleCause } from './run/incident/possible-causes.ts';
 export { listLatentDefects } from './run/latent-defects.ts';

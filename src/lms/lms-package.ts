@@ -11,6 +11,7 @@ export interface PackageLabSettings {
   readonly answerHint?: boolean | undefined;
   readonly coach?: boolean | undefined;
   readonly clusterView?: boolean | undefined;
+  readonly onYourOwn?: boolean | undefined;
   readonly realTime?: boolean | undefined;
   /** Whether all of a trainee's graded runs have the same seed. */
   readonly fixedSeed?: boolean | undefined;

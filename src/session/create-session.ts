@@ -18,6 +18,7 @@ import { EngineError, type EngineOperation } from './engine-error.ts';
 import { getInitialWorld } from './initial-world.ts';
 import { instantiateLevel } from './instantiate-level.ts';
 import { countEarlierCommands } from './recorded-run.ts';
+import { allowsUndo } from './restrictions.ts';
 import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
 import { createSavedHistory } from './saved-history.ts';
@@ -25,7 +26,7 @@ import { scoreRun } from './scoring/score-run.ts';
 import type { Frame, ResumableRun, RunStateAtMigration, SavedHistory, Session } from './session-types.ts';
 import { advanceWorld, replayFromCheckpoint, Timeline, type TimelineCheckpoint } from './timeline.ts';
 import { createWorkspaceStore, isEmptyWorkspace, type Workspace, type WorkspaceStore } from './workspace.ts';
-import { isPermanentCommand, isStrictYear } from './year/year-level.ts';
+import { isPermanentCommand } from './year/year-level.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
@@ -276,8 +277,7 @@ class LiveSession implements Session {
 
   /** Returns to the world at `at` that results from the retained log entries. */
   private truncate(retained: CommandLogEntry<Command>[], at: SimTime): void {
-    const { outcome, incident } = this.world.goal;
-    if (outcome !== 'running' || incident?.isRealTime === true || isStrictYear(this.world)) return;
+    if (!allowsUndo(this.world)) return;
     if (this.entries.slice(retained.length).some(({ command }) => isPermanentCommand(command))) return;
     const from = this.timeline.before(at, retained.length, this.world.events);
     this.world = replayFromCheckpoint(from, retained, at);

@@ -1,21 +1,10 @@
 import { findCountedAttempt, type ScoreReport, type World } from '#domain';
-import { countAllAffectedUsers, isWrappingUp, listUnfixedCauses } from '#domain/selectors';
+import { isModeCommand, isWrappingUp, listUnfixedCauses } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { restoreSessionFromLog } from './create-session.ts';
 import { countEarlierCommands } from './recorded-run.ts';
+import { isRealTime } from './restrictions.ts';
 import type { Session } from './session-types.ts';
-import { isStrictYear } from './year/year-level.ts';
-
-/** Whether the run is played without pause and undo. */
-export const isRealTime = ({ goal }: World): boolean => goal.incident?.isRealTime === true;
-
-/** Whether the clock cannot be paused now: in real-time mode, or during an outage in a year that is not relaxed. */
-export const isClockForced = (world: World): boolean =>
-  world.goal.outcome === 'running' &&
-  (isRealTime(world) || (isStrictYear(world) && countAllAffectedUsers(world) > 0));
-
-export const allowsUndo = (world: World): boolean =>
-  world.goal.outcome === 'running' && !isRealTime(world) && !isStrictYear(world);
 
 /**
  * Closes a run whose objectives are met, without a diagnosis, or submits the best tested design.
@@ -52,18 +41,21 @@ export function getStage(world: World): string {
 }
 
 /**
- * Returns the same run without real-time mode, because continuing from an earlier time amounts to an undo.
+ * Returns the same run as an ordinary one, because continuing from an earlier time amounts to an undo.
  * Pinned evidence is dropped too: it refers to event IDs, which change. A shift loses its proposal, and its
  * copies no longer take time.
  */
-export function withoutRealTime(session: Session): Session {
+export function withoutMode(session: Session): Session {
   const { world } = session.frame();
-  if (!isRealTime(world)) return session;
-  const dropped = ['startRealTime', 'pinEvidence', 'unpinEvidence', 'answerProposal', 'stopFileCopy'];
+  if (!isRealTime(world) && world.goal.onYourOwn === undefined) return session;
+  const dropped = ['pinEvidence', 'unpinEvidence', 'answerProposal', 'stopFileCopy'];
   const first = countEarlierCommands(session.base) + 1;
   const log = session
     .log()
-    .filter(({ command }) => !dropped.includes(command.type))
+    .filter(({ command }) => !isModeCommand(command.type) && !dropped.includes(command.type))
     .map((entry, index) => ({ ...entry, seq: first + index }));
-  return restoreSessionFromLog(session.level, session.seed, log, world.now, { base: session.base });
+  return restoreSessionFromLog(session.level, session.seed, log, world.now, {
+    base: session.base,
+    workspace: session.workspace.get(),
+  });
 }

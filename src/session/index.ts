@@ -160,13 +160,10 @@ export type { HelpOptions } from './help/plan-help.ts';
 export type { HelpPlan, Obstacle, Purpose, Retreat, ReturnPoint } from './help/plan-types.ts';
 export { returnTo } from './help/return-points.ts';
 export {
-  allowsUndo,
   closeOpenIncident,
   getStage,
-  isClockForced,
-  isRealTime,
   reportAsItStands,
-  withoutRealTime,
+  withoutMode,
 } from './incident.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
 export {
@@ -177,6 +174,14 @@ export {
 } from './instantiate-level.ts';
 export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
+export {
+  areStepsHidden,
+  earnsMark,
+  findStartCommand,
+  isOnYourOwn,
+  listMarkObstacles,
+  startRunWith,
+} from './on-your-own.ts';
 export { isQuietShift, listOpenRisks, type OpenRisk } from './open-risks.ts';
 export { openSave, resumeSave } from './open-save.ts';
 export { getTimeLimit, hasOutage, isAutomaticRecovery, needsOnlyTime } from './pace/automatic-pace.ts';
@@ -210,6 +215,7 @@ export { findPropertyCommand } from './repairs/property-commands.ts';
 export { findFirstOccurrence, listOppositeEvents } from './repeated-events.ts';
 export { hasRepeatedIncident } from './repeated-incidents.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
+export { allowsUndo, isClockForced, isRealTime } from './restrictions.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
 export {
   createRunbook,

@@ -115,7 +115,7 @@ async function createCourse(): Promise<Page> {
   await expectClean(page, 'level picker', 'dialog');
   await expectPreview(page, '.briefing-enter');
   await press(page, 'Add 2 labs');
-  await page.getByText(/Real time.*No answer hint|No answer hint.*Real time/).waitFor();
+  await page.getByText(/No answer hint.*On your own/).waitFor();
   await press(page, /^Move up: Lab 2/);
   await press(page, 'Add quiz');
   await type(page, 'Title', 'Storage');
@@ -133,8 +133,8 @@ async function createCourse(): Promise<Page> {
   await tabAndPress(await findInMenu(page, 'Lab 2', 'Settings'));
   await type(page, 'Attempt limit', '2');
   await type(page, 'Teaching time before (min)', '20');
-  // The headless client that finishes this lab cannot continue a run that the browser started in real time.
-  await page.getByRole('checkbox', { name: 'Real-time mode' }).uncheck();
+  // The headless client that finishes this lab cannot continue a run that the browser started in another mode.
+  await page.getByRole('checkbox', { name: /^On your own/ }).uncheck();
   await page.getByLabel('Due date').fill('2099-03-01T18:00');
   await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { minutes, ms } from '#kernel';
-import { createSession } from '#session';
+import { createSession, startRunWith } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
 import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
@@ -80,11 +80,21 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('real-time mode is chosen in the briefing, cannot be paused and survives a reload', async () => {
+it('the briefing of a case offers to do it on your own, and keeps the focus on that choice', async () => {
   const page = await sharedGamePage(`#/brief/${CASE}`);
-  await page.getByRole('checkbox', { name: 'Real-time mode' }).check();
+  const choice = page.getByRole('checkbox', { name: 'Do it on your own' });
+  await choice.press('Space');
+  await page.waitForURL(/\?own$/);
+  expect(await choice.and(page.locator(':focus')).isChecked()).toBe(true);
   expect(await findScreenProblems(page, 'briefing of a case')).toEqual([]);
-  await button(page, 'Enter the rack room').click();
+});
+
+it('a stored real-time run cannot be paused, and survives a reload', async () => {
+  const page = await sharedGamePage();
+  await importRun(
+    page,
+    startRunWith(createSession({ level: getBuiltInLevel(CASE), seed: 1 }), { realTime: true }),
+  );
   const expectRunningClock = async () => {
     await page.getByText('Real time', { exact: true }).waitFor();
     await page.getByRole('region', { name: 'Pager' }).waitFor();

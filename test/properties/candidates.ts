@@ -272,6 +272,8 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
   unpinEvidence: (world) =>
     (world.goal.incident?.evidence ?? []).map((one) => ({ type: 'unpinEvidence', ...one })),
   postStatusUpdate: () => [{ type: 'postStatusUpdate', to: 'manager', status: 'investigating' }],
+  startOnYourOwn: () => [{ type: 'startOnYourOwn' }],
+  useAid: () => [{ type: 'useAid', aid: 'pause' }],
   startRealTime: () => [{ type: 'startRealTime' }, { type: 'startRealTime', shiftRules: true }],
   failResource: (world) => each(resourceNames(world), (resource) => ({ type: 'failResource', resource })),
   setRegistryValue: (world, pick) =>

@@ -233,6 +233,8 @@ const incident = [
   'unpinEvidence',
   'postStatusUpdate',
   'startRealTime',
+  'startOnYourOwn',
+  'useAid',
   'startQuarter',
   'relaxYear',
   'markYear',

@@ -2,6 +2,7 @@ import { getOutcome, isEmptyWorkspace, type ObjectiveTracker, type Session } fro
 import type { RunRecord } from '../platform/store/runs.ts';
 import { requestPersistentStorage } from '../platform/store/storage-persistence.ts';
 import { beforeReloadHooks } from '../platform/updates/new-build.ts';
+import { getEffortStore } from './own-run.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import type { UndoHistory } from './undo-history.ts';
 
@@ -50,6 +51,7 @@ export function startAutosave(
     if (savedWorld === world || (isUntouched && !hasFiles)) return;
     savedWorld = world;
     savedLogLength = session.log().length;
+    const effort = getEffortStore(session).get();
     await persist({
       version: 1,
       levelId: session.level.id,
@@ -58,6 +60,7 @@ export function startAutosave(
       hints: director.shown(),
       joined: undoHistory.groupedCommandSeqs(),
       pinnedOutput: pinnedOutput.get(),
+      ...(effort && { effort }),
       updatedAt: Date.now(),
     });
     if (savedLogLength > 0 || hasFiles) void requestPersistentStorage();

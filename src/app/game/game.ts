@@ -5,10 +5,12 @@ import {
   createObjectiveTracker,
   createPacer,
   getScriptWaits,
+  isOnYourOwn,
   type ObjectiveTracker,
   type Pacer,
   type Session,
 } from '#session';
+import { getLevelProgress } from '../platform/progress/progress.ts';
 import type { Route } from '../platform/routes/route.ts';
 import type { AppServices } from '../platform/services.ts';
 import { createStore, type ReadableStore, type Store } from '../platform/store/external-store.ts';
@@ -19,7 +21,8 @@ import { startAutosave } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
 import { createLesson, type Lesson } from './lesson.ts';
-import { getRunPermissions, type Permissions } from './modes.ts';
+import { getRunPermissions, modes, type Permissions } from './modes.ts';
+import { createEffort, getEffortStore, parseEffort, recordPause } from './own-run.ts';
 import { createPacerHost } from './pacer-host.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { recordResultOnEnd } from './record-result.ts';
@@ -64,13 +67,16 @@ export interface Game extends RunId {
   close(): Promise<void>;
 }
 
+const OWN_RUN_LIMITS = { coach: false, gradualPanels: false };
+
 const alwaysFalse = createStore(false);
 let lastGameId = 0;
 
 /** Creates a game that paces the session, autosaves it, and records the result in the user's progress. */
 export function startGame(services: AppServices, { mode, key }: RunId, setup: AnySetup): Game {
-  const { hints = {}, joined = [], pinnedOutput = {} } = setup.extras ?? {};
-  const can = getRunPermissions(mode, setup.session.level, setup.limits);
+  const { hints = {}, joined = [], pinnedOutput = {}, effort } = setup.extras ?? {};
+  const isOwn = isOnYourOwn(setup.session.frame().world);
+  const can = getRunPermissions(mode, setup.session.level, { ...setup.limits, ...(isOwn && OWN_RUN_LIMITS) });
   const submit: Session['submit'] = setup.submit ?? setup.session.submit.bind(setup.session);
   let isOpen = true;
   // A command that arrives after the last save would be lost, so it must not appear to succeed.
@@ -88,6 +94,13 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   const ownPacer = setup.createPacer?.(host);
   const pacer = ownPacer ?? createPacer(session, host);
   getPinnedOutputStore(session).set(pinnedOutput);
+  const isLed = ownPacer?.isLed ?? alwaysFalse;
+  if (isOwn && can.progress)
+    getEffortStore(session).set(
+      parseEffort(effort) ?? createEffort(getLevelProgress(services.progress.get(), session.level.id)),
+    );
+  const stopRecordingPause =
+    isOwn && modes[mode].commands === 'local' ? recordPause(session, pacer, isLed) : () => {};
   const save = async (run: RunRecord) => {
     await (setup.save ?? openRunStorage(services.storage, { mode, key }).save)(run);
     setup.onSaved?.(run);
@@ -106,7 +119,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
     key,
     session,
     pacer,
-    isLed: ownPacer?.isLed ?? alwaysFalse,
+    isLed,
     can,
     roles: { operator: true, technician: true, lead: true },
     disclosure,
@@ -124,6 +137,7 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
       isOpen = false;
       if (openRunStore.get() === runSource) openRunStore.set(null);
       stopFollowingPage();
+      stopRecordingPause();
       pacer.stop();
       stopRecording();
       undoHistory.stop();

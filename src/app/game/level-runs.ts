@@ -1,7 +1,7 @@
 import { err, isRecord, ok, type Result, serializeCached } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { resumeAnySave } from '#released';
-import { isRealTime, type Session, simulateNextSetupEvent } from '#session';
+import { isOnYourOwn, type Session, simulateNextSetupEvent } from '#session';
 import type { Route } from '../platform/routes/route.ts';
 import { runInSlices } from '../platform/run-in-slices.ts';
 import { type AppServices, useServices } from '../platform/services.ts';
@@ -9,6 +9,7 @@ import { archiveRun, type RunRecord, readCurrentRun, writeCurrentRun } from '../
 import { loadAnyLevel } from './custom-levels/load-any-level.ts';
 import type { Game } from './game.ts';
 import { modes } from './modes.ts';
+import { getEffortStore, parseEffort } from './own-run.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { editRun, findOpenGame, getRunActor } from './run-actor.ts';
 import type { SaveProblem } from './run-request.ts';
@@ -80,7 +81,9 @@ export async function loadLatestRun(
   const run = await readCurrentRun(services.storage, levelId);
   if (run === null) return ok(null);
   const opened = await openStoredRun(run, level);
-  if (opened.ok) getPinnedOutputStore(opened.value).set(run.pinnedOutput ?? {});
+  if (!opened.ok) return opened;
+  getPinnedOutputStore(opened.value).set(run.pinnedOutput ?? {});
+  getEffortStore(opened.value).set(parseEffort(run.effort));
   return opened;
 }
 
@@ -94,6 +97,6 @@ export function findClassDebriefRoute(services: AppServices, levelId: string): R
 export function useResumeRoute(session: Session): Route {
   const game = findOpenGame(useServices());
   const home = game?.session === session ? game.home : null;
-  const realTime = isRealTime(session.frame().world) ? { onYourOwn: true } : {};
-  return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...realTime };
+  const mode = isOnYourOwn(session.frame().world) ? { onYourOwn: true } : {};
+  return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...mode };
 }

@@ -61,3 +61,15 @@ export function getLocalizedLevelText(
   filled.set(key, text);
   return text;
 }
+
+/** The labels of the briefing's paragraphs that are not part of the request, in each content language. */
+const BACKGROUND = /^(Advice|Concept|Tools|Hinweise?|Konzept):/;
+
+/** Separates the job, as it would arrive at work, from the advice that a guided run adds. */
+export function splitBriefing(text: LevelText | null) {
+  const paragraphs = text?.briefing ?? [];
+  return {
+    request: paragraphs.filter((one) => !BACKGROUND.test(one)),
+    background: paragraphs.filter((one) => BACKGROUND.test(one)),
+  };
+}

@@ -1,6 +1,7 @@
 import { findEarlyTest, listOpenSymptoms, type ObjectiveView } from '#session';
 import type { Game } from './game.ts';
 import { describeSymptom } from './help/symptom-text.ts';
+import { hidesSteps } from './own-run.ts';
 
 /** More parts would push the other objectives off the screen. The rest follow as these are fixed. */
 const MAX_PARTS = 3;
@@ -10,6 +11,7 @@ export const isGuidedLab = ({ can, session }: Game): boolean => can.coach && ses
 
 /** Describes what an objective lacks. A guided lab, or one whose test came early, does so unless it is the task. */
 export function describeMissingParts(game: Game, view: ObjectiveView): readonly string[] {
+  if (hidesSteps(game)) return [];
   const isPuzzle =
     view.colleague?.state === 'flawed' || view.steps.some(({ solo, isDone }) => solo && !isDone);
   const { world } = game.session.frame();

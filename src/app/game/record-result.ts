@@ -1,8 +1,9 @@
-import { getLevelActivity, getTimedResult, type Session } from '#session';
+import { earnsMark, getLevelActivity, getTimedResult, type Session } from '#session';
 import { addRunToProgress } from '../platform/progress/progress.ts';
 import type { AppServices } from '../platform/services.ts';
 import type { Autosaver } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
+import { getEffortStore } from './own-run.ts';
 
 /**
  * When the run ends, adds its result to the user's progress and schedules a review. Ignores runs that have
@@ -18,10 +19,17 @@ export function recordResultOnEnd(services: AppServices, session: Session, autos
     setTimeout(async () => {
       await prepareDesignScores(services.storage, session);
       const report = session.report();
-      const time = getTimedResult(session, report);
+      const effort = report.outcome === 'won' ? getEffortStore(session).get() : null;
+      const records = {
+        bestTime: getTimedResult(session, report),
+        hasMark: earnsMark(report),
+        ownBest: effort && { userMs: report.lostUserMs, seconds: effort.seconds },
+      };
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await autosaver.flush();
-      void services.progress.change((current) => addRunToProgress(current, session.level.id, report, time));
+      void services.progress.change((current) =>
+        addRunToProgress(current, session.level.id, report, records),
+      );
       if (!getLevelActivity(session.level).isReviewed) return;
       import('../platform/progress/schedule-level-review.ts').then(
         ({ scheduleLevelReview }) => scheduleLevelReview(services, session.level.id, report),

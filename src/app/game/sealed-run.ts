@@ -1,4 +1,5 @@
 import type { World } from '#domain';
+import { areStepsHidden } from '#session';
 import type { RunGrading } from './game-setup.ts';
 import type { Permissions } from './modes.ts';
 
@@ -11,9 +12,9 @@ export interface SealConditions {
 
 /**
  * Whether a run's debrief and save file are withheld. Both contain the causes and the solution, so a run that is
- * graded or has no hints gets them only when it has ended or can no longer earn a grade.
+ * graded, has no hints or hides its steps gets them only when it has ended or can no longer earn a grade.
  */
-export const isSealed = ({ grading, can, isReview }: SealConditions, { goal }: World): boolean =>
-  goal.outcome === 'running' &&
+export const isSealed = ({ grading, can, isReview }: SealConditions, world: World): boolean =>
+  world.goal.outcome === 'running' &&
   !isReview &&
-  (grading !== null || (can.objectives && (!can.hints || !can.answerHint)));
+  (grading !== null || areStepsHidden(world) || (can.objectives && (!can.hints || !can.answerHint)));

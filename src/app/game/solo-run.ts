@@ -1,5 +1,5 @@
 import { err, ok } from '#kernel';
-import { createSession, type Session, withoutRealTime } from '#session';
+import { createSession, isOnYourOwn, type Session, startRunWith, withoutMode } from '#session';
 import { navigate } from '../platform/routes/use-route.ts';
 import type { AppServices } from '../platform/services.ts';
 import { parseEditorPlayMode } from '../platform/store/custom-level-index.ts';
@@ -22,8 +22,17 @@ export type SoloRefusal =
 /** The editor saves its recordings under the level's ID with a suffix. */
 const getMode = (levelId: string) => (parseEditorPlayMode(levelId) === null ? 'solo' : 'editor');
 
+function isInProgress(session: Session): boolean {
+  const { now, goal } = session.frame().world;
+  return goal.outcome === 'running' && (now > 0 || session.log().length > 0);
+}
+
 /** Resumes the level's run or starts a new one. It never overwrites a run in progress. */
-export function createSoloRequest(levelId: string, seed: number | null): RunRequest<SoloRefusal> {
+export function createSoloRequest(
+  levelId: string,
+  seed: number | null,
+  onYourOwn = false,
+): RunRequest<SoloRefusal> {
   const mode = getMode(levelId);
   return {
     mode,
@@ -31,6 +40,8 @@ export function createSoloRequest(levelId: string, seed: number | null): RunRequ
     canReuse: ({ session, ...game }) =>
       game.mode === mode &&
       game.key === levelId &&
+      // A run that has not begun, or has ended, does not keep its mode.
+      (isOnYourOwn(session.frame().world) === onYourOwn || isInProgress(session)) &&
       (seed === null ? session.frame().world.goal.outcome === 'running' : session.seed === seed),
     async restore({ services: { storage }, stored, cause }) {
       const pin = await findRestrictedAttempt(storage, levelId);
@@ -38,7 +49,9 @@ export function createSoloRequest(levelId: string, seed: number | null): RunRequ
       const level = await loadAnyLevel(storage, levelId);
       if (stored?.outcome !== 'running') {
         if (stored !== null && cause === 'handover') return err({ kind: 'ended' } as const);
-        return ok({ session: createSession({ level, seed: seed ?? drawLevelSeed(level) }) });
+        return ok({
+          session: startRunWith(createSession({ level, seed: seed ?? drawLevelSeed(level) }), { onYourOwn }),
+        });
       }
       const running = getRunSeed(stored);
       if (seed !== null && running !== null && running !== seed)
@@ -49,12 +62,14 @@ export function createSoloRequest(levelId: string, seed: number | null): RunRequ
   };
 }
 
-export const preloadSoloRun = (services: AppServices, levelId: string, seed: number | null): Promise<void> =>
-  openInAdvance(services, createSoloRequest(levelId, seed));
+export const preloadSoloRun = (
+  services: AppServices,
+  ...request: Parameters<typeof createSoloRequest>
+): Promise<void> => openInAdvance(services, createSoloRequest(...request));
 
 /** Archives the level's run, and goes to the play screen with another session of it, such as a fork. */
 export async function continueInSolo(services: AppServices, fork: Session): Promise<void> {
-  const [session, levelId] = [withoutRealTime(fork), fork.level.id];
+  const [session, levelId] = [withoutMode(fork), fork.level.id];
   // Autosave skips a run without actions, and an LMS package would start a new run in its place.
   await replaceLevelRun(services, session);
   const restore = async () => ok({ session });

@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { err, ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getLabGrade, getLabWeight, getRemainingRuns } from '#lms';
-import { createSession, getLevelActivity, type Session, START_REAL_TIME } from '#session';
+import { createSession, getLevelActivity, type Session, startRunWith } from '#session';
 import type { Game } from '../game/game.ts';
 import { openStoredRun } from '../game/level-runs.ts';
 import { drawLevelSeed } from '../game/level-seed.ts';
@@ -54,11 +54,7 @@ export function createPackageLabRequest(
   };
 }
 
-function startRun(
-  attempt: PackageAttempt,
-  level: CompiledLevel,
-  { levelId, seed, onYourOwn: realTime }: PlayRoute,
-) {
+function startRun(attempt: PackageAttempt, level: CompiledLevel, { levelId, seed, onYourOwn }: PlayRoute) {
   const record = attempt.grades.get();
   // Under policy 2, a seed that the trainee chose could be one whose cause they already know.
   const isGraded = canStartGradedRun(attempt, levelId) && (seed === null || record.policy === 1);
@@ -66,8 +62,9 @@ function startRun(
     level,
     seed: seed ?? getLabGrade(record, levelId).seed ?? drawLevelSeed(level),
   });
-  const isRealTimeRequired = attempt.config.outline?.labs[levelId]?.realTime;
-  if ((realTime || isRealTimeRequired) && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
+  const assigned = attempt.config.outline?.labs[levelId];
+  const isAssigned = assigned?.onYourOwn === true || assigned?.realTime === true;
+  startRunWith(session, isAssigned ? assigned : { onYourOwn }, isAssigned && isGraded);
   return { session, credit: isGraded ? 'new' : 'practice' } as const;
 }
 

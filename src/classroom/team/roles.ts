@@ -58,9 +58,11 @@ const COMMANDS_BY_ROLE: Readonly<Record<Exclude<TeamRole, 'operator'>, readonly 
 export const getCommandRole = (type: Command['type']): TeamRole =>
   teamRoles.find((role) => role !== 'operator' && COMMANDS_BY_ROLE[role].includes(type)) ?? 'operator';
 
-/** The operator pins evidence in the consoles, and can therefore also remove it. */
+/** Any member can ask for help. The operator pins evidence in the consoles, and can therefore also remove it. */
 export const isCommandInRoles = (type: Command['type'], roles: readonly TeamRole[]): boolean =>
-  roles.includes(getCommandRole(type)) || (type === 'unpinEvidence' && roles.includes('operator'));
+  roles.includes(getCommandRole(type)) ||
+  type === 'useAid' ||
+  (type === 'unpinEvidence' && roles.includes('operator'));
 
 /** The members who can perform each role, in order of preference. */
 const CANDIDATES: Readonly<Record<TeamRole, readonly TeamRole[]>> = {

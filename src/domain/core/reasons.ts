@@ -542,6 +542,7 @@ export const reasonCodes = [
   'incident.tooMuchEvidence',
   'incident.tooManyUpdates',
   'incident.alreadyStarted',
+  'incident.nothingToRecord',
   'year.notAYear',
   'year.notInReview',
   'year.noMoney',

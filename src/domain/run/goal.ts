@@ -32,6 +32,10 @@ export interface Objective {
   readonly planLapse?: Cause | null;
 }
 
+/** What a trainee on their own can fall back on: help, which shows the steps, or a pause while users are affected. */
+export const aids = ['help', 'pause'] as const;
+export type Aid = (typeof aids)[number];
+
 /** The objectives, deadline and outcome of a run. */
 export interface Goal {
   readonly objectives: readonly Objective[];
@@ -53,6 +57,8 @@ export interface Goal {
    */
   readonly isInSetup?: true;
   readonly handover: Handover;
+  /** Present if the trainee does the job on their own. */
+  readonly onYourOwn?: { readonly aids: readonly Aid[]; readonly isGraded: boolean };
   /** Absent unless the run has been migrated. */
   readonly exemptions?: Exemptions;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */

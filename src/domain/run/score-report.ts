@@ -1,5 +1,6 @@
 import type { Cause } from '../core/domain-event.ts';
 import type { UnsafeAct } from './conduct/unsafe-act.ts';
+import type { Aid } from './goal.ts';
 import type { IntroducedWeakness } from './handover/handover.ts';
 import type { GradedDiagnosis } from './incident/diagnosis.ts';
 import type { DowntimeKind } from './ledger.ts';
@@ -141,6 +142,8 @@ export interface ScoreReport {
   readonly year?: YearScores;
   /** Present if the run was played without pause and undo. */
   readonly realTime?: true;
+  /** Present if the trainee did the job on their own. It lists the aids that they used. */
+  readonly onYourOwn?: readonly Aid[];
   /** The number of times that the trainee used undo. Absent if they never did. */
   readonly takenBack?: number;
 }

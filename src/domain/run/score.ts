@@ -127,6 +127,7 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     floorUserMs: input.floorUserMs,
     ...(assessment === undefined ? {} : { assessment }),
     ...getIncidentFields(world),
+    ...(world.goal.onYourOwn && { onYourOwn: world.goal.onYourOwn.aids }),
   };
   return { ...report, medal: awardMedal(report, margins) };
 }

@@ -65,7 +65,7 @@ const isScheduledBackup = ({ events }: World, { jobKind, startedAt }: Job): bool
 
 /** The time within which a periodic retry or check responds to a change. */
 const RESPONSE_MS = minutes(2);
-const REPORTING_COMMANDS = ['pinEvidence', 'unpinEvidence', 'postStatusUpdate'];
+const REPORTING_COMMANDS = ['pinEvidence', 'unpinEvidence', 'postStatusUpdate', 'startOnYourOwn', 'useAid'];
 
 const isPossibleFix = ({ type, data, cause }: DomainEvent): boolean =>
   type === 'technician.mended' ||

@@ -50,6 +50,7 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
     realTime = DEFAULT_LAB_OPTIONS.realTime,
     answerHint = DEFAULT_LAB_OPTIONS.answerHint,
     fixedSeed = DEFAULT_LAB_OPTIONS.fixedSeed,
+    onYourOwn,
   } = chosen;
   // A quiz's duration is its time limit, which cannot change.
   const fixedMinutes = kind === 'quiz' ? schedule?.minutes : undefined;
@@ -65,7 +66,15 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
     },
     ...(kind === 'lab' && {
       teamSize,
-      options: { hints, coach, clusterView, realTime, answerHint, fixedSeed },
+      options: {
+        hints,
+        coach,
+        clusterView,
+        realTime,
+        answerHint,
+        fixedSeed,
+        ...(onYourOwn && { onYourOwn }),
+      },
     }),
   };
 }

@@ -1,10 +1,11 @@
 import { isInstructorHelp, type LogEntry, type ReportedDeskState, trackEffort } from '#classroom';
+import { isModeCommand } from '#domain/selectors';
 import { mergeAnswerKeys } from '#session';
 import { isStarted } from '../store/checkpoints.ts';
 
-/** An injected fault is not work on the lab, nor is real-time mode, which the browser starts before the briefing. */
+/** An injected fault is not work on the lab, nor is the mode, which the browser starts before the briefing. */
 const isWork = (entry: LogEntry): boolean =>
-  entry.actor === 'instructor' ? isInstructorHelp(entry) : entry.command.type !== 'startRealTime';
+  entry.actor === 'instructor' ? isInstructorHelp(entry) : !isModeCommand(entry.command.type);
 
 /**
  * Completes a desk's report with what must outlast an undo or a change of browser.

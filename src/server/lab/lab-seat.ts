@@ -45,11 +45,12 @@ async function findDesk(services: ServerServices, seat: SeatIn<Lab>): Promise<Wo
   const desk = member && (await store.seatBy('id', member.team));
   if (!desk) return { lab, desk: seat };
   const attendance = fromJson(member.attendance);
-  if (!lab.options?.realTime) return { lab, desk, attendance };
+  if (!lab.options?.realTime && !lab.options?.onYourOwn) return { lab, desk, attendance };
   const members = await listMembers(store.db, member);
   const labs = await Promise.all(members.map((one) => personalize(services, { ...seat, id: one.seat })));
   const realTime = labs.every(({ options }) => options?.realTime);
-  return { lab: { ...lab, options: { ...lab.options, realTime } }, desk, attendance };
+  const onYourOwn = labs.every(({ options }) => options?.onYourOwn);
+  return { lab: { ...lab, options: { ...lab.options, realTime, onYourOwn } }, desk, attendance };
 }
 
 async function getOutlook(services: ServerServices, seat: SeatIn<Lab>, { lab, desk, attendance }: Workplace) {

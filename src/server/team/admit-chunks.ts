@@ -5,8 +5,8 @@ import {
   parseTeamActor,
   type TeamRole,
 } from '#classroom';
+import { isModeCommand } from '#domain/selectors';
 import { serializeCanonical } from '#kernel';
-import { START_REAL_TIME } from '#session';
 import type { Queries } from '../store/database.ts';
 import { fromJson } from '../store/json.ts';
 import type { LogChunk } from '../store/log-chunks.ts';
@@ -57,7 +57,7 @@ async function admit(db: Queries, { piece, token }: TeamUpload): Promise<boolean
     if (event !== undefined) forwarded.set(event, own[0]?.seq ?? 0);
   }
   const byHost = entries.filter(({ actor }) => parseTeamActor(actor)?.event === undefined);
-  if (byHost.some(({ command }) => command.type !== START_REAL_TIME.type))
+  if (byHost.some(({ command }) => !isModeCommand(command.type)))
     for (const member of await listMembers(db, { class: piece.classId, team: piece.seat }))
       if (member.role === team.host) await markActive(db, member, piece.attempt);
   for (const [n, seq] of forwarded)

@@ -162,5 +162,12 @@ export const roomGuides = {
     delegateChange: {},
     rollBackChange: {},
   }),
-  ...inPlace(null, { scriptResource: {}, tagPart: {}, startRealTime: {}, markYear: {} }),
+  ...inPlace(null, {
+    scriptResource: {},
+    tagPart: {},
+    startRealTime: {},
+    startOnYourOwn: {},
+    useAid: {},
+    markYear: {},
+  }),
 };

@@ -9,9 +9,9 @@ import {
 import { minutes } from '#kernel';
 import { WorkBudget } from '../counterfactual/work-budget.ts';
 import { EngineError } from '../engine-error.ts';
-import { allowsUndo } from '../incident.ts';
 import { getTimeLimit } from '../pace/automatic-pace.ts';
 import { isProblemPresent, isSameProblem, listDamage, type Problem } from '../repairs/problems.ts';
+import { allowsUndo } from '../restrictions.ts';
 import type { Session } from '../session-types.ts';
 import { listRemainingSteps, serves } from './follow-plan.ts';
 import { findDelayEnd, isOpen } from './gate.ts';

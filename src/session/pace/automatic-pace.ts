@@ -65,7 +65,8 @@ export function getAutomaticSpeed(world: World, isScriptWaiting = false): Automa
   if (hasOutage(world)) {
     if (own.length > 0 && isPlannedOutage(world)) return 10;
     const isRecovering = listNeglectedServices(world).length < Object.keys(world.ledger.open).length;
-    return own.length > 0 || isScriptWaiting || isRecovering || world.goal.closesBy !== null ? 1 : 0;
+    const { closesBy, onYourOwn } = world.goal;
+    return own.length > 0 || isScriptWaiting || isRecovering || closesBy !== null || onYourOwn ? 1 : 0;
   }
   const lastMs = getTimeLimit(world) - TIME_LIMIT_MARGIN_MS;
   const short = own.filter((one) => isShortWork(world, one) && one.endsAt <= lastMs);

@@ -4,9 +4,10 @@ import { isWrappingUp } from '#domain/selectors';
 import { ms } from '#kernel';
 import { EngineError } from '../engine-error.ts';
 import { createFailureDetector } from '../failures.ts';
-import { isClockForced } from '../incident.ts';
+import { isOnYourOwn } from '../on-your-own.ts';
+import { isClockForced } from '../restrictions.ts';
 import type { AdvanceableSession, Frame, Pace } from '../session-types.ts';
-import { getAutomaticSpeed } from './automatic-pace.ts';
+import { getAutomaticSpeed, hasOutage } from './automatic-pace.ts';
 import { type PaceEvent, type PaceStatus, paceMachine, type RunFacts, toPaceStatus } from './pace-machine.ts';
 import type { Pacer, PacerHost, SkipResult } from './pacer-types.ts';
 import { findSkipEnd, getSkipTarget, type Skip } from './skip-end.ts';
@@ -90,7 +91,8 @@ class SessionPacer implements Pacer {
     const world = this.world();
     if (this.current.reason !== 'paused') return;
     // Someone who returns to a run sees where it stands before it moves on.
-    if (world.now === 0 || !this.current.needsTime || isClockForced(world)) this.resume();
+    const isUrgent = isClockForced(world) || (isOnYourOwn(world) && hasOutage(world));
+    if (world.now === 0 || !this.current.needsTime || isUrgent) this.resume();
   }
 
   resume(keepsRunning = false): void {

@@ -88,13 +88,13 @@ describe.each(readdirSync('courses'))('%s', (name) => {
     },
   );
 
-  it('grades cases in real time after a practice case, and no tutorial or optional lab', async () => {
+  it('grades cases on one’s own after a practice case, and no tutorial or optional lab', async () => {
     const plan = await readValid(text);
     let hasPracticed = false;
-    for (const { lab, weight = 1, optional, realTime = false, answerHint = true } of listLabs(plan)) {
+    for (const { lab, weight = 1, optional, onYourOwn = false, answerHint = true } of listLabs(plan)) {
       const level = getBuiltInLevel(toChallengeId(lab) ?? lab);
       const isGradedCase = getLevelActivity(level).hasDiagnosis && weight > 0;
-      expect([lab, realTime, !answerHint]).toEqual([lab, isGradedCase, isGradedCase]);
+      expect([lab, onYourOwn, !answerHint]).toEqual([lab, isGradedCase, isGradedCase]);
       if (isGradedCase) expect(hasPracticed, lab).toBe(true);
       if (optional || TUTORIAL_PATTERN.test(lab)) expect(weight, lab).toBe(0);
       hasPracticed ||= getLevelActivity(level).hasDiagnosis && !optional;
@@ -149,14 +149,14 @@ describe.each(
     }
   });
 
-  it('allows 1.5 times each estimate, and enough time for a case in real time', async () => {
-    for (const { lab, minutes = 0, realTime } of listLabs(await readValid(text))) {
+  it('allows 1.5 times each estimate, and enough time for a case on one’s own', async () => {
+    for (const { lab, minutes = 0, onYourOwn } of listLabs(await readValid(text))) {
       const { course, setup } = getBuiltInLevel(lab);
       const estimate = course?.minutes ?? Number.NaN;
       const deadline = (setup.deadlineMs ?? Number.NaN) / 60_000;
       // A shift of up to an hour fits at normal speed. Longer waits need the fastest speed, which is 60.
       const isShortShift = deadline <= estimate;
-      const waiting = realTime ? getSolution(lab).endMs / 60_000 / 60 : 0;
+      const waiting = onYourOwn ? getSolution(lab).endMs / 60_000 / 60 : 0;
       expect(minutes, lab).toBeGreaterThanOrEqual(
         isShortShift ? deadline + 10 : Math.max(1.5 * estimate, estimate + 5 + waiting),
       );

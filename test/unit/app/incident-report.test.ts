@@ -12,7 +12,7 @@ import {
   createSession,
   isRealTime,
   type Session,
-  withoutRealTime,
+  withoutMode,
 } from '#session';
 import { startAutosave } from '../../../src/app/game/autosave.ts';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
@@ -141,13 +141,13 @@ describe('real-time mode', () => {
 
   it('ends when the trainee continues from an earlier time', () => {
     const session = wrappingUpSession(CASE, SEED, [REAL_TIME, PIN]);
-    const continued = withoutRealTime(session);
+    const continued = withoutMode(session);
     expect(isRealTime(continued.frame().world)).toBe(false);
     expect(continued.hash()).toBe(wrappingUpSession(CASE, SEED).hash());
   });
 
   it.each([null, 7])('is part of the address with seed %s', (seed) => {
-    const route = { screen: 'play', levelId: CASE, seed, realTime: true } as const;
+    const route = { screen: 'play', levelId: CASE, seed, onYourOwn: true } as const;
     expect(parseRoute(hrefOf(route), [CASE])).toEqual(route);
   });
 });

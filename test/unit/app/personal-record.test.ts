@@ -72,15 +72,15 @@ describe('the time to resolve', () => {
 
 describe('the personal record', () => {
   const report = play(CASE).report();
-  const withTime = (time: TimedResult) => addRunToProgress(emptyProgress, CASE, report, time);
+  const withTime = (time: TimedResult) => addRunToProgress(emptyProgress, CASE, report, { bestTime: time });
   const best = { seconds: 900, expertSeconds: 800 };
   const easierSeed = { seconds: 400, expertSeconds: 200 };
 
   it('is the best time relative to the expert, and survives later runs, merging, export and import', () => {
     const file = createProgressFile(defaultSettings, withTime(best), [], [], {});
     for (const progress of [
-      addRunToProgress(withTime(easierSeed), CASE, report, best),
-      addRunToProgress(withTime(best), CASE, report, easierSeed),
+      addRunToProgress(withTime(easierSeed), CASE, report, { bestTime: best }),
+      addRunToProgress(withTime(best), CASE, report, { bestTime: easierSeed }),
       addRunToProgress(withTime(best), CASE, report),
       mergeProgress(withTime(best), withTime(easierSeed)),
       mergeProgress(withTime(easierSeed), withTime(best)),

@@ -69,7 +69,14 @@ it.each(caseIds)('%s with a full incident report resumes from SCORM 1.2 in anoth
   await store.write('settings', defaultSettings);
   const report = session.report();
   const bestTime = { seconds: 12_345, expertSeconds: 6789 };
-  await store.write('progress', addRunToProgress(emptyProgress, id, report, bestTime));
+  await store.write(
+    'progress',
+    addRunToProgress(emptyProgress, id, report, {
+      bestTime,
+      hasMark: true,
+      ownBest: { userMs: report.lostUserMs, seconds: 5400 },
+    }),
+  );
   const save = structuredClone(session.save());
   await writeCurrentRun(store, {
     version: 1,

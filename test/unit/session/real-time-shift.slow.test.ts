@@ -22,7 +22,7 @@ import {
 import { getDiagnosisPoints } from '#exam';
 import { minutes, ms, seconds } from '#kernel';
 import { finishCommand, initialShellState, planCommandLine } from '#prompt';
-import { createSession, openSave, runScript, type Session, START_REAL_TIME, withoutRealTime } from '#session';
+import { createSession, openSave, runScript, type Session, START_REAL_TIME, withoutMode } from '#session';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { getPagerOptions } from '../../../src/app/game/pager/pager-options.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -227,7 +227,7 @@ describe('the report', () => {
   });
 
   it('accepts only one diagnosis after real-time mode has been given up', () => {
-    const session = withoutRealTime(played);
+    const session = withoutMode(played);
     expect(session.query({ type: 'closeIncident', diagnoses: correct })).toMatchObject({
       reason: 'incident.oneDiagnosis',
     });

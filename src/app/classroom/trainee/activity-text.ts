@@ -63,6 +63,7 @@ export function listSettingTexts(settings: ActivitySettings): readonly string[] 
     hints !== false && answerHint === false && t('courses:facts.noAnswerHint'),
     coach === false && t('courses:facts.noCoach'),
     clusterView === false && t('courses:facts.noClusterView'),
+    settings.onYourOwn === true && t('courses:facts.onYourOwn'),
     realTime === true && t('courses:facts.realTime'),
     fixedSeed === true && t('courses:facts.fixedSeed'),
     weight !== DEFAULT_WEIGHT && formatWeight(weight),

@@ -6,9 +6,10 @@ import {
   type SavedDeskState,
   type Seat,
 } from '#classroom';
+import { isModeCommand } from '#domain/selectors';
 import type { Result } from '#kernel';
 import { err, ok } from '#kernel';
-import { fullLog, getLevelActivity, isRealTime, type Session, START_REAL_TIME } from '#session';
+import { fullLog, getLevelActivity, isOnYourOwn, isRealTime, type Session, startRunWith } from '#session';
 import { isLocalLevel } from '../../game/custom-levels/level-identity.ts';
 import type { Game } from '../../game/game.ts';
 import type { GameSetup } from '../../game/game-setup.ts';
@@ -92,14 +93,16 @@ export function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
   const { now, goal } = session.frame().world;
   if (goal.outcome !== 'running' || (now > 0 && !isFirstVisit)) return false;
   return !fullLog(session).some(
-    ({ actor, command }) => actor !== 'instructor' && command.type !== START_REAL_TIME.type,
+    ({ actor, command }) => actor !== 'instructor' && !isModeCommand(command.type),
   );
 }
 
-/** Replaces an unstarted real-time run if the trainee has since been exempted from that mode. */
+/** Replaces an unstarted run if the trainee has since been exempted from its mode. */
 async function withCurrentMode(found: RestoredRun, response: SeatResponse): Promise<RestoredRun> {
   const { session, memory } = found;
-  if (!isRealTime(session.frame().world) || getLabOptions(response.seat.settings).realTime) return found;
+  const { world } = session.frame();
+  const { onYourOwn, realTime } = getLabOptions(response.seat.settings);
+  if ((realTime || !isRealTime(world)) && (onYourOwn || !isOnYourOwn(world))) return found;
   return (await startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) })) ?? found;
 }
 
@@ -112,10 +115,10 @@ async function createSetup(
   const { storage } = services;
   const isLocal = await isLocalLevel(services, session);
   await keepSeatFiles(storage, seat, token, session);
-  const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
+  const { onYourOwn, realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const { layout, isGenerated } = getLevelActivity(session.level);
-  // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
-  if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
+  // The mode must be the first command of a run, so it precedes the desk's scheduled faults.
+  startRunWith(session, { onYourOwn, realTime }, isGradedLab(seat.settings));
   const { desk, channel, syncState, connect } = createDeskLink(session, memory, token);
   const store = (state: SavedDeskState, record: RunRecord | null) =>
     writeSeat(storage, pin, { version: 1, token, seat, ...state, run: record });

@@ -69,7 +69,7 @@ export type PagerWorldState = Pick<World, 'events' | 'now' | 'year' | 'generatio
   /** The risks that are open now. A risk alert then omits those that have been removed. */
   readonly openRisks?: readonly string[];
   readonly entities: Pick<World['entities'], 'job'>;
-  readonly goal?: Pick<World['goal'], 'incident' | 'deadlineMs'>;
+  readonly goal?: Pick<World['goal'], 'incident' | 'deadlineMs' | 'onYourOwn'>;
 };
 
 /** Returns all messages so far, oldest first. It is pure, so it also works on past states. */
@@ -187,7 +187,9 @@ function listAlerts(
 ): readonly Alert[] {
   const { now, goal } = world;
   const events = (world.year === undefined ? eventsSinceRunStart : listProductionEvents)(world.events);
-  const hasLateCalls = world.year !== undefined || (isShift && world.goal?.incident?.isRealTime === true);
+  const hasLateCalls =
+    world.year !== undefined ||
+    (isShift && (world.goal?.incident?.isRealTime === true || world.goal?.onYourOwn !== undefined));
   const networkAlerts = listNetworkStatusChanges(events).map(
     ({ event, network, turn }): Alert => ({ event, at: event.at, turn, params: { network } }),
   );

@@ -31,6 +31,7 @@ export interface OwnResult {
 
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
 type Records = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal' | 'bestTime' | 'hasMark' | 'ownBest'>;
+type UncheckedRecords = { readonly [K in keyof Records]?: unknown };
 type PathProgress = Pick<Progress, 'steps' | 'position' | 'shortCoursePosition'>;
 
 /** The trainee's progress in the levels and on the learning path. */
@@ -61,7 +62,7 @@ export function addRunToProgress(
   progress: Progress,
   levelId: string,
   report: ScoreReport,
-  time: TimedResult | null = null,
+  records: UncheckedRecords = {},
 ): Progress {
   const before = getLevelProgress(progress, levelId);
   const won = report.outcome === 'won';
@@ -75,7 +76,7 @@ export function addRunToProgress(
     ...bestRecords(before, {
       diagnosis: report.diagnosis?.grade,
       realTimeMedal: won && report.realTime ? report.medal : undefined,
-      bestTime: time,
+      ...records,
     }),
     ...pickBestDesign(before, { medal: report.medal, bestDesign: won ? report.design : undefined }),
   };
@@ -113,7 +114,7 @@ export function betterMedal(a: Medal, b: Medal): Medal {
 }
 
 /** Returns the best valid value of each field. Absent fields are omitted to keep the suspend data small. */
-export function bestRecords(...results: readonly { readonly [K in keyof Records]?: unknown }[]): Records {
+export function bestRecords(...results: readonly UncheckedRecords[]): Records {
   const diagnosis = grades.findLast((grade) => results.some((one) => one.diagnosis === grade));
   const realTimeMedal = medals.findLast((medal) => results.some((one) => one.realTimeMedal === medal));
   // Seeds differ in how long their repairs take, so times are compared relative to the expert time.

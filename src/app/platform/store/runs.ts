@@ -1,8 +1,16 @@
 import { isRecord } from '#kernel';
+import type { OwnResult } from '../progress/progress.ts';
 import type { KeyValueStore } from './key-value-store.ts';
 
 /** The text of pinned command output, by evidence key. The run's log contains only IDs. */
 export type PinnedOutput = Readonly<Record<string, string>>;
+
+/** The real time that a run on the trainee's own has taken, and their best figures from before it. */
+export interface Effort {
+  readonly seconds: number;
+  readonly ownBest: OwnResult | null;
+  readonly guidedUserMs: number | null;
+}
 
 /** A stored run. `save` is untrusted and is validated when it is opened. */
 export interface RunRecord {
@@ -15,6 +23,8 @@ export interface RunRecord {
   /** Sequence numbers of commands that are undone together with the preceding command. */
   readonly joined: readonly number[];
   readonly pinnedOutput?: PinnedOutput;
+  /** Like `save`, it is validated when the run is opened. */
+  readonly effort?: Effort;
   /** The last write time in epoch milliseconds. Continue opens the most recently updated run. */
   readonly updatedAt: number;
 }
@@ -26,7 +36,7 @@ export interface RunRecord {
 export type StoredRun = RunRecord & { readonly isGraded?: true };
 
 /** The parts of a stored run that are not in its save file. */
-export type RunExtras = Pick<RunRecord, 'hints' | 'joined' | 'pinnedOutput'>;
+export type RunExtras = Pick<RunRecord, 'hints' | 'joined' | 'pinnedOutput' | 'effort'>;
 
 const RUN_PREFIX = 'run:';
 const ARCHIVE_PREFIX = 'set-aside:';

@@ -1,14 +1,16 @@
 import { Suspense, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
-import { getLevelActivity } from '#session';
+import { canPlayOnYourOwn, getLevelActivity } from '#session';
 import { loadAnyLevel } from '../../game/custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
 import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
+import { getLevelProgress } from '../../platform/progress/progress.ts';
 import { hrefOf, MAX_SEED } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
+import { useStore } from '../../platform/store/external-store.ts';
 import { ContinueLink, useShortCoursePosition } from '../../shell/continue-link.tsx';
 import { ActionButton, LinkButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
@@ -20,7 +22,7 @@ import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useChallengeViews } from '../challenge-views.ts';
 import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
-import { RealTimeChoice } from './real-time-choice.tsx';
+import { OwnRunChoice } from './own-run-choice.tsx';
 
 interface BriefingProps {
   readonly levelId: string;
@@ -30,7 +32,7 @@ interface BriefingProps {
 }
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
-export function BriefingScreen({ levelId, seed }: BriefingProps) {
+export function BriefingScreen({ levelId, seed, onYourOwn }: BriefingProps) {
   const { t, i18n } = useTranslation('app');
   const { storage } = useServices();
   const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
@@ -38,6 +40,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
   if (level === null) return <LoadingScreen />;
   const text = getLocalizedLevelText(level, i18n.language);
   const module = findModuleOfLevel(levelId);
+  const isOwn = onYourOwn === true && canPlayOnYourOwn(getLevelActivity(level), level);
   return (
     <div className="app-screen briefing">
       <main className="app-page briefing-page" id="main" tabIndex={-1}>
@@ -54,21 +57,22 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
             </ContinueLink>
           )}
         </header>
-        <BriefingContent level={level} explainsTerms />
+        <BriefingContent level={level} explainsTerms hidesSteps={isOwn} />
         <div className="briefing-column">
-          <StartForm key={seed} levelId={levelId} seed={seed} level={level} />
-          <BriefingTopologyAndObjectives level={level} explainsTerms />
+          <StartForm key={seed} levelId={levelId} seed={seed} onYourOwn={isOwn} level={level} />
+          <BriefingTopologyAndObjectives level={level} explainsTerms hidesSteps={isOwn} />
         </div>
       </main>
     </div>
   );
 }
 
-function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { readonly level: CompiledLevel }) {
-  const { hasSeed, hasDiagnosis } = getLevelActivity(level);
+function StartForm(props: BriefingProps & { readonly level: CompiledLevel }) {
+  const { levelId, seed: linkedSeed, onYourOwn = false, level } = props;
+  const activity = getLevelActivity(level);
+  const { hasSeed, hasDiagnosis } = activity;
   const { t } = useTranslation(['app', 'briefing']);
   const runs = useLatestRuns();
-  const [realTime, setRealTime] = useState(false);
   const id = useId();
   const [seed, setSeed] = useState(String(linkedSeed ?? ''));
   const services = useServices();
@@ -77,6 +81,13 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
   const isRunning = outcome === 'running' && linkedSeed === undefined;
   // A newcomer's first run needs no seed.
   const offersSeed = hasSeed && (level.hasGradualPanels !== true || isFinished || linkedSeed !== undefined);
+  const { wins } = getLevelProgress(useStore(services.progress), levelId);
+  const offersOwnRun = canPlayOnYourOwn(activity, level) && (onYourOwn || wins > 0 || hasDiagnosis);
+  const choose = (isOn: boolean) =>
+    navigate(
+      { screen: 'briefing', levelId, ...(linkedSeed !== undefined && { seed: linkedSeed }), onYourOwn: isOn },
+      'replace',
+    );
   const challenge = useChallengeViews();
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = async () => {
@@ -87,7 +98,7 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
       screen: 'play',
       levelId,
       seed: seed.trim() === '' ? null : Number(seed),
-      onYourOwn: realTime,
+      onYourOwn,
     });
   };
   return (
@@ -95,7 +106,7 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
       <ActionButton type="submit" className="briefing-enter" kind="primary">
         {isRunning ? t('briefing:goOn') : t(isFinished ? 'briefing:again' : 'briefing:start')}
       </ActionButton>
-      {!isRunning && (offersSeed || isFinished) && (
+      {!isRunning && (offersSeed || offersOwnRun || isFinished) && (
         <div className="briefing-seed">
           {offersSeed && (
             <details className="briefing-more" open={linkedSeed !== undefined}>
@@ -115,9 +126,7 @@ function StartForm({ levelId, seed: linkedSeed, level }: BriefingProps & { reado
               </p>
             </details>
           )}
-          {hasDiagnosis && (
-            <RealTimeChoice isOn={realTime} isShift={isOnCallLevel(level)} onChange={setRealTime} />
-          )}
+          {offersOwnRun && <OwnRunChoice isOn={onYourOwn} isShift={isOnCallLevel(level)} onChange={choose} />}
           {isFinished && (
             <LinkButton className="briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
               {t('course.lastDebrief')}

@@ -4,12 +4,13 @@ import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { getLevelActivity } from '#session';
-import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { getLocalizedLevelText, splitBriefing } from '../../game/level-text.ts';
 import { listPlanSections, type PlanSection } from '../../game/plan-sections.ts';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { GlossaryScope, GlossaryText } from '../../shell/glossary/glossary-text.tsx';
 import { useChallengeViews } from '../challenge-views.ts';
 import { PlanTableBodies } from './plan-table-bodies.tsx';
+import { TimeLimit } from './time-limit.tsx';
 import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
 
@@ -17,10 +18,9 @@ interface SectionProps {
   readonly level: CompiledLevel;
   /** Lets the trainee look up glossary terms in place. Exams must not set this. */
   readonly explainsTerms?: boolean;
+  /** Shows only the request, without the advice and the objectives. */
+  readonly hidesSteps?: boolean;
 }
-
-/** The labels of the paragraphs that open on request, in each content language. */
-const BACKGROUND = /^(Advice|Concept|Tools|Hinweise?|Konzept):/;
 
 const toParagraphs = (paragraphs: readonly string[]) =>
   paragraphs.map((paragraph) => (
@@ -42,9 +42,7 @@ export function BriefingContent(
   const text = getLocalizedLevelText(level, i18n.language);
   const { score, hasDiagnosis } = getLevelActivity(level);
   const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
-  const paragraphs = text?.briefing ?? [];
-  const story = paragraphs.filter((one) => !BACKGROUND.test(one));
-  const background = paragraphs.filter((one) => BACKGROUND.test(one));
+  const { request: story, background } = splitBriefing(text);
   const sections = listPlanSections(level, text);
   const plan = sections.length > 0 && <AddressPlanTable sections={sections} />;
   return (
@@ -57,7 +55,8 @@ export function BriefingContent(
       <section className="briefing-text" lang={text?.lang}>
         <GlossaryScope texts={[...story, ...background]} isDisabled={props.explainsTerms !== true}>
           {toParagraphs(story)}
-          {background.length > 0 && (
+          {props.hidesSteps === true && <TimeLimit level={level} />}
+          {background.length > 0 && props.hidesSteps !== true && (
             <details className="briefing-more">
               <summary lang={i18n.language}>{t('background')}</summary>
               {toParagraphs(background)}
@@ -75,7 +74,7 @@ export function BriefingContent(
         </BriefingCard>
       )}
       {props.isPlanFirst !== true && plan && (
-        <details className="briefing-more" data-area="plan">
+        <details className="briefing-more" data-area="plan" open={props.hidesSteps}>
           <summary>{t('plan')}</summary>
           {plan}
         </details>
@@ -103,7 +102,7 @@ export function BriefingContent(
 }
 
 /** The objectives and the target topology. A challenge has requirements instead, which suggest no design. */
-export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: SectionProps) {
+export function BriefingTopologyAndObjectives({ level, explainsTerms = false, hidesSteps }: SectionProps) {
   const { t, i18n } = useTranslation('briefing');
   const challenge = useChallengeViews();
   const text = getLocalizedLevelText(level, i18n.language);
@@ -119,17 +118,19 @@ export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: 
     );
   return (
     <>
-      <BriefingCard area="objectives" title={t('objectives')}>
-        <ol className="briefing-objectives" lang={text?.lang}>
-          <GlossaryScope texts={texts} isDisabled={!explainsTerms}>
-            {objectives.map(({ id, title }) => (
-              <li key={id}>
-                <GlossaryText text={title} />
-              </li>
-            ))}
-          </GlossaryScope>
-        </ol>
-      </BriefingCard>
+      {hidesSteps !== true && (
+        <BriefingCard area="objectives" title={t('objectives')}>
+          <ol className="briefing-objectives" lang={text?.lang}>
+            <GlossaryScope texts={texts} isDisabled={!explainsTerms}>
+              {objectives.map(({ id, title }) => (
+                <li key={id}>
+                  <GlossaryText text={title} />
+                </li>
+              ))}
+            </GlossaryScope>
+          </ol>
+        </BriefingCard>
+      )}
       <BriefingCard area="picture" title={t('picture')}>
         <TopologyDiagram level={level} />
       </BriefingCard>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Medal, ScoreReport } from '#domain';
 import type { CompiledLevel } from '#levels';
-import type { Session } from '#session';
+import { canPlayOnYourOwn, getLevelActivity, type Session } from '#session';
 import { archiveLevelRun, useResumeRoute } from '../../game/level-runs.ts';
 import { drawLevelSeed } from '../../game/level-seed.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
@@ -88,19 +88,26 @@ export function usePlayAgain({ session, report }: Pick<Props, 'session' | 'repor
   const levelId = session.level.id;
   return async (seed: number) => {
     await archiveLevelRun(services, levelId);
-    navigate({ screen: 'play', levelId, seed, onYourOwn: report.realTime === true });
+    navigate({ screen: 'play', levelId, seed, onYourOwn: report.onYourOwn !== undefined });
   };
 }
 
 function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
   const { t } = useTranslation('debrief');
   const retry = usePlayAgain({ session, report });
+  const { level } = session;
+  const offersOwnRun =
+    report.outcome === 'won' && !report.onYourOwn && canPlayOnYourOwn(getLevelActivity(level), level);
   return (
     <>
       <ActionButton onPress={() => void retry(session.seed)}>{t('actions.sameSeed')}</ActionButton>
-      <ActionButton onPress={() => void retry(drawLevelSeed(session.level))}>
-        {t('actions.newSeed')}
-      </ActionButton>
+      {offersOwnRun ? (
+        <LinkButton href={hrefOf({ screen: 'briefing', levelId: level.id, onYourOwn: true })}>
+          {t('own.offer')}
+        </LinkButton>
+      ) : (
+        <ActionButton onPress={() => void retry(drawLevelSeed(level))}>{t('actions.newSeed')}</ActionButton>
+      )}
       {report.outcome !== 'running' && (
         <ContinueLink afterId={session.level.id} kind={report.outcome === 'won' ? 'primary' : undefined} />
       )}

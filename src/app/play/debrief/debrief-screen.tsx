@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { areStepsHidden } from '#session';
 import { archiveLevelRun, findClassDebriefRoute, loadLatestRun } from '../../game/level-runs.ts';
 import { SaveErrorPage } from '../../game/saves/save-error-page.tsx';
 import { hrefOf } from '../../platform/routes/route.ts';
@@ -28,6 +29,8 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
       <SaveErrorPage levelId={levelId} mode="solo" problem={opened.error} onRestart={() => void restart()} />
     );
   }
+  if (opened.value !== null && areStepsHidden(opened.value.frame().world))
+    return <Redirect to={{ screen: 'play', levelId, seed: null, onYourOwn: true }} />;
   if (opened.value !== null) return <DebriefView mode="solo" session={opened.value} />;
   return (
     <NoticePage

@@ -27,6 +27,7 @@ import { findCostliestInjectedFault } from './injected-faults.ts';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { FirstFindingCard, FixesCard } from './lead-card.tsx';
 import { LessonSummary } from './lesson-summary.tsx';
+import { OwnRunCard } from './own-run-card.tsx';
 import { RecordCard } from './record-card.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
 import { RecoveryMetricsCard } from './recovery-metrics-card.tsx';
@@ -177,7 +178,11 @@ function LabDebrief(props: DebriefViewProps) {
           )}
           {isOver && (
             <div className="debrief-summary">
-              <LessonSummary {...review} />
+              {report.onYourOwn ? (
+                <OwnRunCard session={session} report={report} />
+              ) : (
+                <LessonSummary {...review} />
+              )}
               <Verdict run={run} />
               {hasLeadCard && scores}
             </div>

@@ -38,7 +38,7 @@ export function RunFigures({ report, world }: Props) {
             value={t(`incident:grade.${report.diagnosis?.grade ?? 'none'}`)}
           />
         )}
-        {(report.realTime === true || isShift(world.goal)) && (
+        {(report.realTime === true || (isShift(world.goal) && !report.onYourOwn)) && (
           <Statistic
             label={t('debrief:figure.mode')}
             value={t(report.realTime ? 'debrief:figure.realTime' : 'debrief:figure.relaxed')}

@@ -1,5 +1,5 @@
 import type { DomainEvent, DomainEventType, DowntimeKind, World } from '#domain';
-import { eventsSinceRunStart } from '#domain/selectors';
+import { eventsSinceRunStart, isModeCommand } from '#domain/selectors';
 
 /** The timeline's rows, from top to bottom. The last row shows the reference solution. */
 export const timelineLaneIds = ['fault', 'action', 'users', 'cluster', 'reference'] as const;
@@ -107,7 +107,7 @@ function toneOf(event: DomainEvent, lane: TimelineLaneId): MarkTone {
 const isRoutine = ({ type, subject, data }: DomainEvent): boolean =>
   type === 'link.up' ||
   (type === 'colleague.acted' && data.command === 'injectFault') ||
-  (type === 'command.accepted' && (subject === 'injectFault' || subject === 'startRealTime'));
+  (type === 'command.accepted' && (subject === 'injectFault' || isModeCommand(subject)));
 
 /** Returns the timeline marks in chronological order, omitting duplicates and routine events. */
 export function createTimelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {

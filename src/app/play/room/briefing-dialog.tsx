@@ -4,6 +4,7 @@ import { getLevelActivity, isRealTime } from '#session';
 import type { Game } from '../../game/game.ts';
 import { useCompiledLevelTitle } from '../../game/level-text.ts';
 import { modes } from '../../game/modes.ts';
+import { hidesSteps } from '../../game/own-run.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { DialogCloseActions, ModalDialog } from '../../shell/controls/dialog.tsx';
 import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
@@ -31,9 +32,18 @@ export function BriefingDialog(props: {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
         {props.note}
-        <BriefingContent level={level} explainsTerms={game.can.handbook} isPlanFirst />
+        <BriefingContent
+          level={level}
+          explainsTerms={game.can.handbook}
+          hidesSteps={hidesSteps(game)}
+          isPlanFirst
+        />
         <div className="briefing-column">
-          <BriefingTopologyAndObjectives level={level} explainsTerms={game.can.handbook} />
+          <BriefingTopologyAndObjectives
+            level={level}
+            explainsTerms={game.can.handbook}
+            hidesSteps={hidesSteps(game)}
+          />
         </div>
       </section>
       <DialogCloseActions kind="primary" onClose={onClose} />

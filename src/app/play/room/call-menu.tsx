@@ -7,6 +7,7 @@ import type { Resources } from '#i18n';
 import { formatPortName } from '#report';
 import { getLevelActivity, type Session } from '#session';
 import type { Game } from '../../game/game.ts';
+import { hidesSteps } from '../../game/own-run.ts';
 import { ModalForm } from '../../shell/controls/dialog.tsx';
 import { SelectField } from '../../shell/controls/field.tsx';
 import { MenuButton } from '../../shell/controls/menu.tsx';
@@ -31,10 +32,11 @@ export function CallMenu(props: {
   const actions = [
     hasTechnician && { label: t('call.technician'), onAction: () => setOpen('technician') },
     hasTechnician && { label: t('repair.order.open'), onAction: () => openOrderDialog(session) },
-    offer !== undefined && {
-      label: t('colleague.ask'),
-      onAction: () => void submitWithFeedback(session, { type: 'askColleague', objective: offer.id }),
-    },
+    offer !== undefined &&
+      !hidesSteps(game) && {
+        label: t('colleague.ask'),
+        onAction: () => void submitWithFeedback(session, { type: 'askColleague', objective: offer.id }),
+      },
     extra !== undefined && { label: extra.label, onAction: () => setOpen('extra') },
   ].filter((action) => action !== false);
   if (actions.length === 0) return null;

@@ -3,11 +3,14 @@ import { useTranslation } from 'react-i18next';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { findFocus, getHintRequests, isActionable, revealHints } from '../../game/help/hint-requests.ts';
-import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { getLocalizedLevelText, splitBriefing } from '../../game/level-text.ts';
+import { hidesSteps, listShownObjectives } from '../../game/own-run.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { useStore } from '../../platform/store/external-store.ts';
+import { CodeText } from '../../shell/code-text.tsx';
 import { ActionButton } from '../../shell/controls/button.tsx';
 import { Card } from '../../shell/controls/card.tsx';
+import { TimeLimit } from '../briefing/time-limit.tsx';
 import { LazyHints } from './help/lazy-hints.tsx';
 import { ColleagueTask } from './objectives/colleague-task.tsx';
 import { HandoverList } from './objectives/handover-list.tsx';
@@ -21,12 +24,12 @@ const getDisplayState = ({ state, isUndone }: ObjectiveView) => (isUndone ? 'und
 
 /** Lists the level's objectives, with the hints that the trainee has asked for. */
 export function ObjectivesPanel({ game }: { readonly game: Game }) {
-  const { t, i18n } = useTranslation('room');
-  const { director, session } = game;
+  const { t, i18n } = useTranslation(['room', 'incident']);
+  const { session } = game;
   const world = useThrottledWorld(session);
   useHints(game);
   const isRunning = world.goal.outcome === 'running';
-  const views = director.objectives();
+  const [views, isHidden] = [listShownObjectives(game), hidesSteps(game)];
   const store = getHintRequests(game).focus;
   const [asked, focus] = [useStore(store), findFocus(game)];
   // If a met objective is undone later, its hints stay closed until the trainee asks again.
@@ -37,9 +40,19 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
   return (
     <section className="side-part" aria-labelledby="objectives-title">
       <h2 className="app-eyebrow" id="objectives-title">
-        {t('objectives.title')}
+        {t(isHidden ? 'incident:own.request' : 'objectives.title')}
       </h2>
-      <Card as="ol" className="objectives">
+      {isHidden && (
+        <Card className="objectives-request" lang={text?.lang}>
+          {splitBriefing(text).request.map((paragraph) => (
+            <p key={paragraph}>
+              <CodeText text={paragraph} />
+            </p>
+          ))}
+          <TimeLimit level={session.level} />
+        </Card>
+      )}
+      <Card as="ol" className="objectives" hidden={views.length === 0}>
         {views.map((view) => (
           <li key={view.id} data-state={getDisplayState(view)}>
             <p className="objective-line">
@@ -59,7 +72,7 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
             )}
             <ColleagueTask view={view} text={text} />
             <MissingParts game={game} view={view} />
-            {(view.state === 'open' || view.isUndone) && game.can.hints && (
+            {(view.state === 'open' || view.isUndone) && game.can.hints && !isHidden && (
               <>
                 <LazyHints
                   game={game}

@@ -1,5 +1,4 @@
 import { useEffect, useMemo } from 'react';
-import { START_REAL_TIME } from '#session';
 import type { Game } from '../../game/game.ts';
 import { findRestrictedAttempt } from '../../game/restricted-attempt.ts';
 import { createSoloRequest, type SoloRefusal } from '../../game/solo-run.ts';
@@ -16,14 +15,14 @@ import { SeedConflictPrompt } from './seed-conflict.tsx';
 interface PlayScreenProps {
   readonly levelId: string;
   readonly seed: number | null;
-  /** Starts a new run of a case in real-time mode. A run in progress keeps its mode. */
+  /** Applies to a new run. A run in progress keeps its mode. */
   readonly onYourOwn: boolean;
 }
 
 /** Plays a level alone, or records it for the editor. */
 export function PlayScreen(props: PlayScreenProps) {
-  const { levelId, seed } = props;
-  const request = useMemo(() => createSoloRequest(levelId, seed), [levelId, seed]);
+  const { levelId, seed, onYourOwn } = props;
+  const request = useMemo(() => createSoloRequest(levelId, seed, onYourOwn), [levelId, seed, onYourOwn]);
   const renderRefusal = (refusal: SoloRefusal, { restart }: RunActions<SoloRefusal>) => {
     if (refusal.kind === 'restricted') return <RestrictedLevelNotice pin={refusal.pin} />;
     if (refusal.kind === 'ended') return <Redirect to={{ screen: 'debrief', levelId }} />;
@@ -52,9 +51,6 @@ function SoloGame(
   useEffect(() => {
     if (seed === null) navigate({ screen: 'play', levelId, seed: session.seed, onYourOwn }, 'replace');
   }, [seed, session, levelId, onYourOwn]);
-  useEffect(() => {
-    if (onYourOwn && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
-  }, [session, onYourOwn]);
   // The game may have stayed open while a graded attempt was started in another tab.
   const pin = useResolvedValue(() => findRestrictedAttempt(storage, levelId), levelId);
   useEffect(() => {

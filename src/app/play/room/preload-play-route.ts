@@ -18,12 +18,12 @@ type FinishPreload = (services: AppServices, preloadScreen: () => Promise<void>)
 export function preloadPlayRoute(): FinishPreload {
   const route = currentRoute();
   if (route.screen !== 'play') return async () => {};
-  const { levelId, seed } = route;
+  const { levelId, seed, onYourOwn } = route;
   const game = import('../../game/solo-run.ts');
   for (const pending of [game, prepareRoom(levelId)]) pending.catch(() => {});
   return async (services, preloadScreen) => {
     prefetchTranslations(getEffectiveLanguage(services.settings.get()), 'game');
-    const entered = game.then(({ preloadSoloRun }) => preloadSoloRun(services, levelId, seed));
+    const entered = game.then(({ preloadSoloRun }) => preloadSoloRun(services, levelId, seed, onYourOwn));
     const timeout = new Promise<void>((resolve) => setTimeout(resolve, TIMEOUT_MS));
     await Promise.race([timeout, Promise.allSettled([entered, preloadScreen()])]);
   };

@@ -24,6 +24,7 @@ import { RoomStage } from './stage/room-stage.tsx';
 import { usePanes } from './stage/use-panes.ts';
 import { TopBar } from './top-bar.tsx';
 import { useRoomPanels } from './use-room-panels.ts';
+import { useStopwatch } from './use-stopwatch.ts';
 import './play.css';
 import './banners.css';
 import './sidebar.css';
@@ -52,6 +53,7 @@ function Room(props: GameLayoutProps) {
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
   const Panels = useRoomPanels(panes.isRoomUp);
   usePauseOnUnmount(game);
+  useStopwatch(session);
   const isReady = panes.isRoomUp && dialog !== 'briefing';
   useOpenClock(game, isReady && !props.holdsClock);
   const onReady = useEffectEvent(() => props.onReady?.());

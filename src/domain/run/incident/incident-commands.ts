@@ -1,11 +1,9 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { DomainEvent } from '../../core/domain-event.ts';
 import type { World } from '../../core/world.ts';
 import { beginClosing, isWrappingUp } from '../closing.ts';
 import { countAllAffectedUsers } from '../downtime.ts';
-import { scheduleFaultWarnings } from '../faults/fault-warnings.ts';
 import {
   answersByQuestion,
   type CauseKind,
@@ -16,7 +14,8 @@ import {
   MAX_DIAGNOSES,
   type StatusUpdate,
 } from './incident.ts';
-import { isShift, listUnfixedRequiredCauseIds, updateIncident, updateShift } from './incident-state.ts';
+import { checkIsCase, listUnfixedRequiredCauseIds, updateIncident, updateShift } from './incident-state.ts';
+import { modeCommands } from './mode-commands.ts';
 
 /** These limits keep a case within the suspend data of SCORM 1.2. */
 export const MAX_EVIDENCE = 8;
@@ -43,18 +42,9 @@ export interface PostStatusUpdate extends Pick<StatusUpdate, 'to' | 'status'> {
   readonly type: 'postStatusUpdate';
 }
 
-/** Gives up pause and undo for the rest of the run. It is accepted only before the clock starts. */
-export interface StartRealTime {
-  readonly type: 'startRealTime';
-  /** Applies the rules of a real-time shift, if the level is a shift. */
-  readonly shiftRules?: boolean;
-}
-
 const identifier = () => z.string().check(z.minLength(1), z.maxLength(100));
 const evidenceSchema = () =>
   z.strictObject({ source: z.enum(evidenceSources), node: identifier(), at: z.int(), id: identifier() });
-
-const checkIsCase = ({ goal }: World) => rejectIf(goal.incident === undefined, 'incident.notACase');
 
 const isSameEvidence = (a: Evidence, b: Evidence): boolean =>
   a.source === b.source && a.node === b.node && a.at === b.at && a.id === b.id;
@@ -157,33 +147,13 @@ const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
 };
 
 /** A level's last setup step can also run at time 0. */
-const isActionAtStart = ({ type, at, cause }: DomainEvent): boolean =>
-  type === 'command.accepted' && at === 0 && cause.kind === 'command' && cause.actor !== 'script';
-
-const startRealTime: CommandSpec<StartRealTime> = {
-  type: 'startRealTime',
-  schema: () => z.strictObject({ shiftRules: z.optional(z.boolean()) }),
-  query: (world) =>
-    runChecks([
-      () => checkIsCase(world),
-      () => rejectIf(world.now > 0 || world.events.some(isActionAtStart), 'incident.alreadyStarted'),
-    ]),
-  execute(tx, { shiftRules }) {
-    updateIncident(tx, () => ({ isRealTime: true }));
-    if (shiftRules !== true || !isShift(tx.world.goal) || tx.world.goal.incident?.shift !== undefined) return;
-    updateIncident(tx, () => ({ shift: { proposals: [], diagnoses: [] } }));
-    scheduleFaultWarnings(tx);
-    tx.scheduleInjection('shift', { type: 'BEGIN' }, 0, { kind: 'start' });
-  },
-};
-
 /** The commands that document a case or select its mode. None of them acts on the simulated systems. */
 export const incidentCommands = {
   closeIncident,
   pinEvidence,
   unpinEvidence,
   postStatusUpdate,
-  startRealTime,
+  ...modeCommands,
 };
 
 export const isIncidentCommand = (type: string): boolean => Object.hasOwn(incidentCommands, type);

@@ -1,4 +1,5 @@
 import { ms } from '#kernel';
+import { rejectIf } from '../../core/checks.ts';
 import type { FaultId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -36,6 +37,8 @@ export function updateIncident(tx: Tx, change: (incident: Incident) => Partial<I
 }
 
 /** Updates a real-time shift. Has no effect in any other run. */
+export const checkIsCase = ({ goal }: World) => rejectIf(goal.incident === undefined, 'incident.notACase');
+
 export const updateShift = (tx: Tx, fields: Partial<RealTimeShift>): void =>
   updateIncident(tx, ({ shift }) => (shift === undefined ? {} : { shift: { ...shift, ...fields } }));
 

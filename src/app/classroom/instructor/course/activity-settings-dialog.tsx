@@ -22,10 +22,11 @@ import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 import { readTeamSize, TeamSizeField } from './team-dialog.tsx';
 
 const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
-const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
+const AIDS = ['hints', 'answerHint', 'coach', 'clusterView'] as const;
+const LAB_OPTIONS = ['onYourOwn', ...AIDS, 'realTime', 'fixedSeed'] as const;
 const optionsByLayout = {
   room: LAB_OPTIONS,
-  workbench: LAB_OPTIONS,
+  workbench: [...AIDS, 'fixedSeed'],
   quarters: ['clusterView', 'fixedSeed'],
 } as const;
 type LabOption = (typeof LAB_OPTIONS)[number];
@@ -67,7 +68,10 @@ export function ActivitySettingsDialog(props: {
 }) {
   const { t } = useTranslation('courses');
   const { name, kind, settings, assessment } = props.activity;
-  const options = optionsByLayout[getLabActivity(props.activity).layout];
+  // Real-time mode is listed only where a plan or an earlier release has turned it on.
+  const options = optionsByLayout[getLabActivity(props.activity).layout].filter(
+    (one) => one !== 'realTime' || settings.realTime,
+  );
   const { day, start, minutes, dueAt } = settings;
   const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
   const isQuiz = kind === 'quiz';

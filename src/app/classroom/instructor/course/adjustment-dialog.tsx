@@ -46,7 +46,7 @@ export function AdjustmentDialog(props: {
   const history = row.grades[index]?.history ?? [];
   const current: Adjustment = history.at(-1) ?? {};
   const [hasOverride, setHasOverride] = useState(current.override !== undefined);
-  const { realTime, answerHint, attempts } = activity.settings;
+  const { onYourOwn, realTime, answerHint, attempts } = activity.settings;
   const [save, impactDialog] = useAdjustments(props.courseId, row, props.send);
   const isLab = activity.kind === 'lab';
   const hasLimit = !isLab || attempts !== undefined;
@@ -89,7 +89,7 @@ export function AdjustmentDialog(props: {
           defaultValue={current.extraAttempts}
         />
       )}
-      {(realTime || current.isRealTimeExempt) && (
+      {(onYourOwn || realTime || current.isRealTimeExempt) && (
         <CheckboxField name="isRealTimeExempt" defaultChecked={current.isRealTimeExempt}>
           {t('adjust.realTime')}
         </CheckboxField>

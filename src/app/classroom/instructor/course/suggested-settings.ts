@@ -5,7 +5,7 @@ import type { LevelChoice } from '../home/level-choices.ts';
 /** An exam earns one unit of weight for this many minutes. A lab has a weight of 1. */
 const EXAM_MINUTES_PER_WEIGHT = 10;
 
-/** Plans a graded lab. A case runs in real time and without the answer hint. */
+/** Plans a graded lab. Trainees do a case on their own, and without the answer hint. */
 export const planLab = ({
   id,
   minutes,
@@ -13,7 +13,7 @@ export const planLab = ({
 }: Pick<LevelChoice, 'id' | 'minutes' | 'kind'>): PlannedActivity => ({
   lab: id,
   minutes,
-  ...(levelActivities[kind].hasDiagnosis && { realTime: true, answerHint: false }),
+  ...(levelActivities[kind].hasDiagnosis && { onYourOwn: true, answerHint: false }),
 });
 
 export const planExam = ({

@@ -1,8 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { parseTeamActor, type Teammate, teamRoles } from '#classroom';
 import { describeCommand } from '#content';
+import { isModeCommand } from '#domain/selectors';
 import { translate } from '#i18n';
-import { type Session, START_REAL_TIME } from '#session';
+import type { Session } from '#session';
 import { formatSimulatedClock } from '../../../play/room/clock-text.ts';
 import { SectionCard } from '../../../shell/controls/card.tsx';
 import { formatRoles } from './role-text.ts';
@@ -16,7 +17,7 @@ export function ContributionsCard(props: {
   const { t } = useTranslation('teams');
   const { session, members } = props;
   const { world } = session.frame();
-  const commands = session.deeds().filter(({ command }) => command.type !== START_REAL_TIME.type);
+  const commands = session.deeds().filter(({ command }) => !isModeCommand(command.type));
   const columns = teamRoles
     .map((role) => ({
       role,

@@ -7,7 +7,7 @@ import {
 } from '#classroom';
 import { simVersion } from '#domain';
 import { err, ok } from '#kernel';
-import { isAnswerKnown, START_REAL_TIME } from '#session';
+import { findStartCommand, isAnswerKnown } from '#session';
 import type { GameSetup } from '../../../game/game-setup.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../../../game/lab-rules.ts';
 import { pausedPacer } from '../../../game/paused-pacer.ts';
@@ -83,11 +83,12 @@ async function createSetup(
   { seat, visit, notice }: VisitResponse,
   { session, memory }: RestoredRun,
 ): Promise<GameSetup<'team'> & Connectable<FoundSeat> & { readonly details: SeatDetails }> {
-  const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
+  const { onYourOwn, realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   const access = { token, unsent, updateUnsent: createUnsentUpdater(storage, pin) };
   const team = new TeamLink(session, getAttemptNumber(memory, session), visit, access);
   await keepSeatFiles(storage, seat, token, session);
-  if (team.isHost && realTime && session.query(START_REAL_TIME).ok) team.submit(START_REAL_TIME);
+  const start = findStartCommand(session, { onYourOwn, realTime });
+  if (team.isHost && start !== null) team.submit(start);
   const host = visit.deskToken === null ? null : createDeskLink(session, memory, visit.deskToken);
   const relayed = createInstructorChannel(session, [], () => {});
   const channel = host?.channel ?? relayed;

@@ -11,8 +11,11 @@ import {
 } from '../../../game/help/hint-requests.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { describeMissingParts } from '../../../game/missing-parts.ts';
+import { hidesSteps } from '../../../game/own-run.ts';
+import { useSessionValue } from '../../../game/use-frame.ts';
 import { useHasSeenAnswer } from '../../../game/use-seen-answer.ts';
 import { type MenuAction, MenuButton } from '../../../shell/controls/menu.tsx';
+import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { useCoachToggle } from '../coach-switch.tsx';
 import { VisiblePanelsContext } from '../gradual/visible-panels.ts';
 import { OpenHandbookContext } from '../handbook-provider.tsx';
@@ -31,11 +34,12 @@ const isAnswerNext = ({ session }: Game, { id, hintsShown }: ObjectiveView): boo
 
 /** Offers what is missing, then the next hint, then the coach, and the references. */
 export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProps) {
-  const { t, i18n } = useTranslation(['room', 'app', 'hints']);
+  const { t, i18n } = useTranslation(['room', 'app', 'hints', 'incident']);
   const { director, can, session } = game;
   const coach = useCoachToggle(game);
   const openHandbook = use(OpenHandbookContext);
-  const hasHints = use(VisiblePanelsContext).objectives && can.hints;
+  const isHidden = useSessionValue(session, () => hidesSteps(game));
+  const hasHints = use(VisiblePanelsContext).objectives && can.hints && !isHidden;
   const { confirm, dialog } = useAnswerPrompt(game);
   /** After the last hint, the trainee can ask for each further action. */
   const toNextHint = (view: ObjectiveView | null, shown: number, all: number) => {
@@ -74,8 +78,13 @@ export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProp
       ? open.flatMap((view) => listHints(view, open.length === 1))
       : [toNextHint(null, getHintRequests(game).general.get(), countGeneralHints(game))];
   };
+  const showSteps = () => {
+    submitWithFeedback(session, { type: 'useAid', aid: 'help' });
+    onHint();
+  };
   const listActions = () =>
     [
+      isHidden && { label: t('incident:own.showSteps'), onAction: showSteps },
       ...(hasHints && session.frame().world.goal.outcome === 'running' ? listAllHints() : []),
       coach !== null && { label: t(coach.label), onAction: coach.toggle },
       can.objectives && { label: t('play.menuBriefing'), onAction: onBriefing },
@@ -88,7 +97,13 @@ export function HelpMenu({ game, onHint, onBriefing, onShortcuts }: HelpMenuProp
         className="help-menu"
         aria-label={t('help.open')}
         actions={listActions}
-        footer={hasHints && <HintCost game={game} />}
+        footer={
+          isHidden ? (
+            <p className="app-menu-note">{t('incident:own.helpCost')}</p>
+          ) : (
+            hasHints && <HintCost game={game} />
+          )
+        }
       >
         <span aria-hidden="true">?</span> <span className="top-word">{t('help.open')}</span>
       </MenuButton>

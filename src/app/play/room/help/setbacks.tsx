@@ -3,6 +3,7 @@ import { canPlanHelp, findEarlyTest, hidesCauses } from '#session';
 import { lazyView } from '#ui';
 import type { Game } from '../../../game/game.ts';
 import { isGuidedLab } from '../../../game/missing-parts.ts';
+import { hidesSteps } from '../../../game/own-run.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { useCoachToggle } from '../coach-switch.tsx';
 
@@ -14,7 +15,7 @@ export function Setbacks({ game, onHint }: { readonly game: Game; readonly onHin
   const { session, can } = game;
   const world = useThrottledWorld(session);
   const isGuided = useCoachToggle(game)?.isOn === true || isGuidedLab(game);
-  if (world.goal.outcome !== 'running' || hidesCauses(session)) return null;
+  if (world.goal.outcome !== 'running' || hidesCauses(session) || hidesSteps(game)) return null;
   const test = can.hints && can.controls ? findEarlyTest(world) : null;
   return (
     <Suspense>

@@ -4,10 +4,11 @@ import type { World } from '#domain';
 import { isShift, isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
-import { isQuietShift, isWorkUnfinished, type ObjectiveView } from '#session';
+import { isQuietShift, isWorkUnfinished, needsOnlyTime, type ObjectiveView } from '#session';
 import type { Game } from '../../../game/game.ts';
 import { getLocalizedLevelText } from '../../../game/level-text.ts';
 import { describeMissingParts } from '../../../game/missing-parts.ts';
+import { hidesSteps, listShownObjectives } from '../../../game/own-run.ts';
 import { useThrottledWorld } from '../../../game/use-frame.ts';
 import { announce } from '../../../shell/announcements.ts';
 import { ClosingWarning } from '../incident/closing-warning.tsx';
@@ -22,7 +23,8 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
   const { director, session } = game;
   const world = useThrottledWorld(session);
   const text = getLocalizedLevelText(session.level, i18n.language, world);
-  useAnnounceCompletions(director.objectives(), text);
+  const isHidden = hidesSteps(game);
+  useAnnounceCompletions(listShownObjectives(game), text);
   const view = director.current();
   return (
     <section className="goal" aria-label={t('progress.now')}>
@@ -30,6 +32,11 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
         <WrapUpBar game={game} world={world} />
       ) : view === null ? (
         <AllObjectivesMet game={game} world={world} />
+      ) : isHidden ? (
+        <HiddenObjectives
+          views={director.objectives()}
+          isWaiting={needsOnlyTime(world) || isQuietShift(session, world)}
+        />
       ) : (
         <CurrentObjective
           view={view}
@@ -41,6 +48,22 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
       )}
       <Suspense>{isShift(world.goal) && <LazyShiftStatus game={game} world={world} />}</Suspense>
     </section>
+  );
+}
+
+/** Shows how far a trainee on their own has come, without naming what is left. */
+function HiddenObjectives(props: { readonly views: readonly ObjectiveView[]; readonly isWaiting: boolean }) {
+  const { t } = useTranslation(['room', 'incident']);
+  const [done, wanted] = [props.views.filter(({ state }) => state === 'met').length, props.views.length];
+  return (
+    <>
+      <p className="goal-title">{t('incident:own.title')}</p>
+      {wanted > 1 && <p className="goal-count">{t('progress.count', { done, wanted })}</p>}
+      <p className="goal-next">{t(props.isWaiting ? 'progress.awaited' : 'incident:own.next')}</p>
+      <div className="goal-bar" aria-hidden="true">
+        <div style={{ inlineSize: `${(100 * done) / wanted}%` }} />
+      </div>
+    </>
   );
 }
 

@@ -2,8 +2,8 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CheckboxField } from '../../shell/controls/choice.tsx';
 
-/** The check box that starts a case in real-time mode. */
-export function RealTimeChoice(props: {
+/** The check box that lets the trainee do a level on their own. */
+export function OwnRunChoice(props: {
   readonly isOn: boolean;
   readonly isShift: boolean;
   readonly onChange: (isOn: boolean) => void;
@@ -18,10 +18,10 @@ export function RealTimeChoice(props: {
         aria-describedby={hintId}
         onChange={props.onChange}
       >
-        {t('realTime.label')}
+        {t('own.label')}
       </CheckboxField>
       <p id={hintId} className="briefing-hint">
-        {t('realTime.hint')} {props.isShift && t('realTime.shiftHint')}
+        {t('own.hint')} {props.isShift && t('own.shiftHint')}
       </p>
     </>
   );
