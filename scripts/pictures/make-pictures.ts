@@ -147,6 +147,10 @@ const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page
       await page.getByRole('menuitem', { name: 'Drain Roles', exact: true }).click();
     },
   ],
+  'on-your-own': [
+    '#/play/46-roll-out-service-pack?seed=1&own',
+    (page) => page.getByRole('region', { name: 'Request' }).waitFor(),
+  ],
   year: [
     '#/',
     async (page) => {

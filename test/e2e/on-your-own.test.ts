@@ -1,11 +1,10 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { minutes } from '#kernel';
+import { minutes, ms } from '#kernel';
 import { createSession, startRunWith } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
-import { unclosedSolutionOf } from '../support/cases.ts';
-import { play } from '../support/class/solution.ts';
+import { play, solutionOf } from '../support/class/solution.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
 import { chooseFrom, setSpeed } from '../support/play/controls.ts';
 import { button } from '../support/play/ui-steps.ts';
@@ -37,7 +36,7 @@ it('a debrief offers the lab again without its steps, which stay hidden until th
   expect(await page.getByRole('checkbox', { name: 'Do it on your own' }).isChecked()).toBe(true);
   expect(await listShownTitles(page)).toEqual([]);
   expect(await findScreenProblems(page, 'briefing on your own')).toEqual([]);
-  await button(page, 'Play again').click();
+  await button(page, 'Enter the rack room').click();
   await page.getByRole('region', { name: 'Request' }).waitFor();
   expect(await findScreenProblems(page, 'room on your own')).toEqual([]);
   expect((await listScreenContents(page)).controls.length).toBeLessThanOrEqual(18);
@@ -82,9 +81,9 @@ it('a finished run earns the mark, and is compared with the previous best', asyn
   const level = getBuiltInLevel(LAB);
   const session = startRunWith(createSession({ level, seed: 1 }), { onYourOwn: true });
   session.submit({ type: 'useAid', aid: 'pause' });
-  play(session, unclosedSolutionOf(level, 1));
-  await importRun(page, session);
-  await page.locator('.wrap-up button').first().click();
+  play(session, solutionOf(level, 1));
+  await importRun(page, session.fork(ms((session.frame().world.goal.endedAt ?? 0) - 2000)));
+  await setSpeed(page, '10×');
   await page.getByRole('link', { name: 'View debrief' }).click();
   await waitForPendingWrites(page);
   await page.reload();

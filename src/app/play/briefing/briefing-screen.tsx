@@ -104,7 +104,7 @@ function StartForm(props: BriefingProps & { readonly level: CompiledLevel }) {
   return (
     <Card as={Form} className="briefing-start" onSubmit={start}>
       <ActionButton type="submit" className="briefing-enter" kind="primary">
-        {isRunning ? t('briefing:goOn') : t(isFinished ? 'briefing:again' : 'briefing:start')}
+        {isRunning ? t('briefing:goOn') : t(isFinished && !onYourOwn ? 'briefing:again' : 'briefing:start')}
       </ActionButton>
       {!isRunning && (offersSeed || offersOwnRun || isFinished) && (
         <div className="briefing-seed">

@@ -34,6 +34,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
         <AllObjectivesMet game={game} world={world} />
       ) : isHidden ? (
         <HiddenObjectives
+          text={text}
           views={director.objectives()}
           isWaiting={needsOnlyTime(world) || isQuietShift(session, world)}
         />
@@ -52,14 +53,22 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
 }
 
 /** Shows how far a trainee on their own has come, without naming what is left. */
-function HiddenObjectives(props: { readonly views: readonly ObjectiveView[]; readonly isWaiting: boolean }) {
+function HiddenObjectives(props: {
+  readonly text: LevelText | null;
+  readonly views: readonly ObjectiveView[];
+  readonly isWaiting: boolean;
+}) {
   const { t } = useTranslation(['room', 'incident']);
-  const [done, wanted] = [props.views.filter(({ state }) => state === 'met').length, props.views.length];
+  const met = props.views.filter(({ state }) => state === 'met');
+  const [done, wanted] = [met.length, props.views.length];
+  const latest = met.toSorted((a, b) => (a.metAtMs ?? 0) - (b.metAtMs ?? 0)).at(-1);
+  const step = latest && (props.text?.objectives[latest.id]?.title ?? latest.id);
+  const status = step === undefined ? t('incident:own.next') : t('progress.stepDone', { step });
   return (
     <>
       <p className="goal-title">{t('incident:own.title')}</p>
       {wanted > 1 && <p className="goal-count">{t('progress.count', { done, wanted })}</p>}
-      <p className="goal-next">{t(props.isWaiting ? 'progress.awaited' : 'incident:own.next')}</p>
+      <p className="goal-next">{props.isWaiting ? t('progress.awaited') : status}</p>
       <div className="goal-bar" aria-hidden="true">
         <div style={{ inlineSize: `${(100 * done) / wanted}%` }} />
       </div>
