@@ -12,7 +12,7 @@ import { useRememberModule } from './home/course/last-module.ts';
 import { TitleScreen } from './home/title/title-screen.tsx';
 import { findModule } from './platform/progress/course-order.ts';
 import { findLearningRoute } from './platform/progress/learning-routes.ts';
-import { LIBRARY_ID } from './platform/routes/course-routes.ts';
+import { courseRoute, LIBRARY_ID } from './platform/routes/course-routes.ts';
 import { hasPackageScreen } from './platform/routes/lms-package.ts';
 import { isLockedDuringExams } from './platform/routes/locked-routes.ts';
 import { isFromClassServer, readLmsPackage } from './platform/routes/page-host.ts';
@@ -133,7 +133,7 @@ export function App() {
   );
 }
 
-/** Returns the current route, or the course map if the route refers to an unavailable module or level. */
+/** Returns the current route, or the library if the route refers to an unavailable module or level. */
 function useValidRoute(): Route {
   const route = useRoute();
   const customLevels = useStore(useServices().ownLevels);
@@ -152,7 +152,7 @@ function useValidRoute(): Route {
       !findModule(route.moduleId) &&
       !(route.screen === 'course' && (route.moduleId === LIBRARY_ID || findLearningRoute(route.moduleId))));
   return useMemo(
-    () => (isMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
+    () => (isMissing ? { ...courseRoute(LIBRARY_ID), unknown: hrefOf(route) } : route),
     [route, isMissing],
   );
 }
