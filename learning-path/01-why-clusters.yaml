@@ -9,63 +9,52 @@ practice: [cluster, failover]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
-  - id: one-server
-    title: { en: A second server, de: Ein zweiter Server }
-    idea:
-      en: >-
-        If a company has one mail server and it breaks, nobody has email until it is repaired. That can take
-        days. A cluster keeps a second server ready to take over.
-      de: >-
-        Fällt der einzige Mailserver eines Unternehmens aus, gibt es bis zur Reparatur keine E-Mails. Das kann
-        Tage dauern. Ein Cluster hält einen zweiten Server bereit, der die Arbeit übernimmt.
-    figure: { diagram: takeover }
-
   - id: failover
     title: { en: Active and passive nodes, de: Aktive und passive Knoten }
     idea:
       en: >-
         The servers in a cluster are called nodes. The mail server, EVS1, is not tied to either node: it is a
-        set of services that runs on the active node. The passive node serves no users, but it is running and
-        ready.
+        set of services that runs on the active node. The passive node serves no users, but it must be running
+        to take over. This is called failover, and it shortens an outage from days to about two minutes.
       de: >-
         Die Server eines Clusters heißen Knoten. Der Mailserver EVS1 ist an keinen Knoten gebunden: Er besteht
-        aus Diensten, die auf dem aktiven Knoten laufen. Der passive Knoten bedient keine Benutzer, ist aber
-        eingeschaltet und bereit.
+        aus Diensten, die auf dem aktiven Knoten laufen. Der passive Knoten bedient keine Benutzer, muss aber
+        laufen, um übernehmen zu können. Ein solches Failover verkürzt einen Ausfall von Tagen auf etwa zwei
+        Minuten.
     picture: { subject: [nodeRoles], context: [users] }
+    before: [{ shutdown: NODE1 }, { wait: 5m }]
     question:
-      cites: [F-7, F-51]
+      cites: [P-3]
       text:
-        en: EVS1 runs on NODE1, which now loses power. What do its users notice?
-        de: EVS1 läuft auf NODE1. Dort fällt jetzt der Strom aus. Was bemerken die Benutzer?
-      steps: [{ fault: { kind: power, node: NODE1 } }, { wait: 4m }]
+        en: NODE1 is down, and EVS1 has failed over to NODE2. You start NODE1 again. What happens to EVS1?
+        de: >-
+          NODE1 ist aus, und NODE2 hat EVS1 übernommen. Sie starten NODE1 wieder. Was geschieht mit EVS1?
+      steps: [{ powerOn: NODE1 }, { wait: 10m }]
       options:
-        - id: nothing
-          holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, is: 0 } }]
+        - id: returns
+          holds: [{ expect: { group: EVS1, owner: NODE1, state: Online } }]
           text:
-            en: Nothing, because NODE2 takes over instantly.
-            de: Nichts, weil NODE2 sofort übernimmt.
-        - id: short
+            en: It returns to NODE1, and NODE2 is passive again.
+            de: EVS1 kehrt zu NODE1 zurück, und NODE2 ist wieder passiv.
+        - id: stays
           right: true
-          holds:
-            - { expect: { group: EVS1, owner: NODE2, state: Online } }
-            - { expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1 } }
+          holds: [{ expect: { group: EVS1, owner: NODE2, state: Online } }]
           text:
-            en: Email stops for about two minutes.
-            de: Der E-Mail-Dienst fällt für etwa zwei Minuten aus.
-        - id: long
+            en: It stays on NODE2, and NODE1 is now passive.
+            de: EVS1 bleibt auf NODE2, und NODE1 ist nun passiv.
+        - id: stops
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
           text:
-            en: Email stops until NODE1 is repaired.
-            de: Der E-Mail-Dienst fällt bis zur Reparatur von NODE1 aus.
+            en: It stops until you choose the active node.
+            de: EVS1 stoppt, bis Sie den aktiven Knoten wählen.
       explanation:
         en: >-
-          NODE2 detects the failure and starts EVS1. This is called failover. Starting takes time, so a
-          cluster shortens an outage but does not prevent it. Failover works only if the passive node is
-          running.
+          The nodes have swapped roles. Moving EVS1 back would interrupt its users a second time, so by
+          default the cluster leaves it on NODE2. NODE1 is ready for the next failover.
         de: >-
-          NODE2 erkennt den Ausfall und startet EVS1. Dieser Vorgang heißt Failover. Der Start braucht Zeit,
-          deshalb verkürzt ein Cluster einen Ausfall, verhindert ihn aber nicht. Ein Failover gelingt nur,
-          wenn der passive Knoten läuft.
+          Die Knoten haben die Rollen getauscht. Ein Wechsel zurück würde die Benutzer ein zweites Mal
+          unterbrechen, deshalb lässt der Cluster EVS1 standardmäßig auf NODE2. NODE1 steht für das nächste
+          Failover bereit.
 
   - id: shared-disks
     title: { en: Shared disks, de: Gemeinsame Datenträger }

@@ -71,9 +71,9 @@ function playSharedPowerStrip(): Session {
 const scenes: Readonly<Record<string, readonly [route: string, act?: (page: Page) => Promise<void>]>> = {
   'course-map': ['#/course'],
   introduction: [
-    '#/learn/why-clusters/introduction/2',
+    '#/learn/why-clusters/introduction/1',
     async (page) => {
-      await page.getByRole('radio', { name: 'about two minutes' }).check();
+      await page.getByRole('radio', { name: 'stays on NODE2' }).check();
       await page.getByRole('button', { name: 'Show what happens' }).click();
       await page.locator('.learn-outcome[data-outcome=correct]').waitFor();
     },

@@ -60,6 +60,12 @@ export { isSeparator, type MenuEntry, type MenuItem, type MenuSeparator } from '
 export { StartMenu, type StartMenuProps } from './menu/start-menu.tsx';
 export { type ContextMenuHandle, useContextMenu } from './menu/use-context-menu.tsx';
 export {
+  RetainedScope,
+  RetainedStateStore,
+  type RetainedValue,
+  useRetainedState,
+} from './retained-state.tsx';
+export {
   type Appearance,
   applyAppearance,
   defaultAppearance,

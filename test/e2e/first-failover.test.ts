@@ -7,7 +7,7 @@ import { pageProblems, SCREENSHOT_FOLDER, SMALL_LAPTOP, VIEWPORTS } from '../sup
 import { isInView } from '../support/layout.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
 import { LEARNER_SETUPS, openLearnerPage } from '../support/learner/learner-page.ts';
-import { clockAt, openWiringList, skipAhead, skipButton } from '../support/play/controls.ts';
+import { clockAt, openWiringList, skipButton } from '../support/play/controls.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
 
 const STEPS = [
@@ -64,13 +64,8 @@ it.each([SMALL_LAPTOP, VIEWPORTS.small, VIEWPORTS.phone])(
       await skipButton(page).dblclick();
       await expect.poll(() => page.locator('.top-clock').textContent()).not.toBe(time);
     }
-    await page
-      .getByRole('link', { name: 'View debrief' })
-      .or(skipButton(page).and(page.locator(':enabled')))
-      .first()
-      .waitFor();
-    if (await skipButton(page).isEnabled()) await skipAhead(page);
-    await diagram.getByText('The mail server is running on NODE2').waitFor();
+    // At normal speed, the mail server would need 80 seconds to start.
+    await diagram.getByText('The mail server is running on NODE2').waitFor({ timeout: 30_000 });
     await photograph(page, 'end');
     await press(page, 'Watch it again in detail');
     const replay = page.getByRole('dialog', { name: 'The failover in detail' });
@@ -98,8 +93,6 @@ it('the coach keeps the focus from step to step, in German on a phone with reduc
     if (index === 1) expect(await axeViolations(page)).toEqual([]);
     await page.keyboard.press('Enter');
   }
-  await coach.locator('.coach-continue[aria-disabled]').waitFor();
-  await page.keyboard.press('n');
   await page.locator('.top-ended').waitFor();
   expect(await page.locator('.coach-continue:focus').count()).toBe(1);
   await photograph(page, 'de-end');

@@ -28,7 +28,7 @@ it('a new player gets from the title screen to a medal by keyboard', async () =>
   expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
   await page.getByText('Gold').first().waitFor();
   await page.getByRole('link', { name: /^Continue/ }).press('Enter');
-  await page.getByRole('heading', { name: 'A second server' }).waitFor();
+  await page.getByRole('heading', { name: 'Active and passive nodes' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

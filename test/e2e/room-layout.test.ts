@@ -302,3 +302,46 @@ it('hides the full-screen command in a frame that does not allow full screen', a
   await game.getByRole('menuitem', { name: 'Settings' }).waitFor();
   expect(await game.getByRole('menuitem', { name: 'Full screen' }).count()).toBe(0);
 });
+
+it('with the largest text, the menus stay in the first row and every screen button is in view', async () => {
+  const page = await open('#/play/04-first-virtual-server?seed=1');
+  await page.locator('.stage-cluster').click();
+  await page.locator('.stage-study').waitFor();
+  await forEachView(page, [{ width: 1280, height: 800 }, SMALL_LAPTOP, VIEWPORTS.small], async (view) => {
+    await page.evaluate(() => document.documentElement.style.setProperty('font-size', '150%'));
+    const [clock, menu] = await boxesOf(page, '.top-clock, .top > .game-menu');
+    expect(menu?.top, view).toBeLessThan((clock?.top ?? 0) + (clock?.height ?? 0) / 2);
+    const [row] = await boxesOf(page, '.stage-views');
+    const buttons = await boxesOf(page, '.stage-views > *');
+    expect(
+      buttons.filter(({ left, right }) => left < 0 || right > (row?.right ?? 0) + 1),
+      view,
+    ).toEqual([]);
+    const shift = await page.locator('.play-room').evaluate((stage) => {
+      stage.firstElementChild?.insertAdjacentHTML('afterend', '<hr style="width: 200vw">');
+      stage.scrollLeft = 100;
+      const { scrollLeft } = stage;
+      stage.querySelector(':scope > hr')?.remove();
+      return scrollLeft;
+    });
+    expect(shift, view).toBe(0);
+  });
+});
+
+it('with the largest text, a wizard fits on the server screen', async () => {
+  const driver = new DesktopDriver(await open('#/play/04-first-virtual-server?seed=1'));
+  const { page } = driver;
+  await driver.openScreen('NODE1');
+  await driver.start('Administrative Tools', 'Cluster Administrator');
+  await driver.press('OK');
+  await driver.pick('File', 'New', 'Group');
+  await page.evaluate(() => document.documentElement.style.setProperty('font-size', '150%'));
+  for (const size of [{ width: 1280, height: 800 }, VIEWPORTS.small]) {
+    await page.setViewportSize(size);
+    const measureOverflow = async () => {
+      const [desktop, wizard] = await boxesOf(page, '.c-desktop-layer, .c-wizard-dialog');
+      return desktop && wizard && Math.max(desktop.left - wizard.left, wizard.right - desktop.right);
+    };
+    await expect.poll(measureOverflow).toBeLessThan(1);
+  }
+});

@@ -58,7 +58,7 @@ describe('the Exchange wizards', () => {
     expect(submitted).toMatchObject([
       { type: 'delegateExchange', account: 'Domain Admins', role: 'viewOnly' },
       { type: 'delegateExchange', account: 'eva' },
-      { type: 'moveMailboxes', server: 'EVS1', toServer: 'EVS2', mailboxes: 100, beginsAt: '23:00' },
+      { type: 'moveMailboxes', server: 'EVS1', toServer: 'EVS2', mailboxes: 119, beginsAt: '23:00' },
     ]);
   });
 });
@@ -172,9 +172,12 @@ async function moveMailboxes(driver: UiDriver): Promise<void> {
   await open();
   await cancelWizard(driver, wizard);
   await open();
-  const count = wizard.getByRole('textbox', { name: 'Number of mailboxes' });
-  await driver.fill(count, '100');
-  await driver.page.keyboard.press('Tab');
+  await expectWizardBlocked(wizard, 'Select at least one mailbox.');
+  await wizard.getByRole('row', { name: 'Sales (120)' }).press('Space');
+  await driver.page.keyboard.press('ArrowRight');
+  await wizard.locator('[role=row][aria-level="3"]').first().press('Space');
+  const count = wizard.getByText('Selected mailboxes: 119');
+  await count.waitFor();
   await goToNextPage(driver, wizard, 'Move Mailbox');
   const server = wizard.getByRole('button', { name: /^Server|Server$/ });
   await driver.choose(server, 'EVS1');
@@ -203,7 +206,7 @@ async function moveMailboxes(driver: UiDriver): Promise<void> {
   await driver.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
   await goToNextPage(driver, wizard, /Completing/);
   await goBack(driver, wizard, 4);
-  expect(await count.inputValue()).toBe('100');
+  expect(await count.isVisible()).toBe(true);
   for (const page of ['Move Mailbox', 'Corrupted Messages', 'Task Schedule', /Completing/])
     await goToNextPage(driver, wizard, page);
   await driver.press(button(wizard, 'Finish'));

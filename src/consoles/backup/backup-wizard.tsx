@@ -1,7 +1,7 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackupKind, Command } from '#domain';
-import { Button, RadioGroup, Wizard, WizardError, type WizardPage } from '#ui';
+import { Button, RadioGroup, useRetainedState, Wizard, WizardError, type WizardPage } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { type BackupDestination, buildBackupCommand, defaultDestination } from './backup-model.ts';
@@ -24,8 +24,11 @@ export interface BackupWizardProps {
 export function BackupWizard(props: BackupWizardProps): ReactNode {
   const { variant, node, commands, onAdvanced } = props;
   const { t } = useTranslation(['consoles-backup', 'values']);
-  const [kind, setKind] = useState<BackupKind>('asr');
-  const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
+  const [kind, setKind] = useRetainedState<BackupKind>('backupWizard.kind', 'asr');
+  const [destination, setDestination] = useRetainedState<BackupDestination>(
+    'backupWizard.destination',
+    defaultDestination,
+  );
   const command = buildBackupCommand(node, kind, destination);
   const result = commands.query(command);
   const blocked = getRejectionMessage(result);

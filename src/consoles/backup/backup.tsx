@@ -1,8 +1,15 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, Job } from '#domain';
 import { findNodeByName, runningJobs } from '#domain/selectors';
-import { ConsoleFrame, type MenuEntry, StatusBar, useCloseWindow, useSetWindowTitle } from '#ui';
+import {
+  ConsoleFrame,
+  type MenuEntry,
+  StatusBar,
+  useCloseWindow,
+  useRetainedState,
+  useSetWindowTitle,
+} from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
@@ -31,11 +38,14 @@ export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode
   const job = computer === undefined ? null : findLatestJob(world, computer, backupJobKinds);
   const isBusy =
     job?.state === 'running' || (computer !== undefined && runningJobs(world, computer).some(isStoreJob));
-  const [mode, setMode] = useState<'wizard' | 'advanced'>(isBusy ? 'advanced' : 'wizard');
-  const [watched, setWatched] = useState<string | null>(job?.state === 'running' ? job.id : null);
-  const [shown, setShown] = useState<StoreJobRef | null>(null);
-  const [dialog, setDialog] = useState<BackupDialog | null>(null);
-  const [tab, setTab] = useState('welcome');
+  const [mode, setMode] = useRetainedState<'wizard' | 'advanced'>('mode', isBusy ? 'advanced' : 'wizard');
+  const [watched, setWatched] = useRetainedState<string | null>(
+    'watched',
+    job?.state === 'running' ? job.id : null,
+  );
+  const [shown, setShown] = useRetainedState<StoreJobRef | null>('shown', null);
+  const [dialog, setDialog] = useRetainedState<BackupDialog | null>('dialog', null);
+  const [tab, setTab] = useRetainedState('tab', 'welcome');
   if (computer === undefined) return null;
   const start = (command: Command): boolean => {
     if (!commands.submit(command).ok) return false;

@@ -10,6 +10,7 @@ import {
   ToolBar,
   useCloseWindow,
   useRefreshFlash,
+  useRetainedState,
   useSetWindowTitle,
 } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -173,7 +174,7 @@ function Status({
 
 /** Tracks this window's connection to the cluster and whether it still works. */
 function useConnection(node: string, world: World) {
-  const [connection, setConnection] = useState<ClusterConnectionTarget | null>(null);
+  const [connection, setConnection] = useRetainedState<ClusterConnectionTarget | null>('connection', null);
   const from = findNodeByName(world, node);
   const problem =
     connection === null || from === undefined ? null : findConnectionProblem(world, from, connection);
@@ -187,8 +188,8 @@ function useNavigation(
   isConnected: boolean,
   setConnection: (connection: ClusterConnectionTarget) => void,
 ) {
-  const [dialog, setDialog] = useState<DialogRequest | null>({ kind: 'openConnection' });
-  const [selection, setSelection] = useState(initialSelection);
+  const [dialog, setDialog] = useRetainedState<DialogRequest | null>('dialog', { kind: 'openConnection' });
+  const [selection, setSelection] = useRetainedState('selection', initialSelection);
   useConsoleRequests(session, node, 'cluster-administrator', ({ object }) => {
     const local = findNodeByName(world, node);
     // Leave an unfinished wizard or property sheet alone.

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { getGenerationRules } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
+import { RetainedScope } from '#ui';
 import { consoleRegistry } from '../consoles.ts';
 import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
@@ -45,7 +46,9 @@ function SetupScreen({ session, node }: { session: Session; node: string }): Rea
     <section className="kvm-setup classic" aria-label={title}>
       <CommandErrorHost title={title}>
         <Suspense fallback={<p className="console-notice">{t('desktop.loading')}</p>}>
-          <Setup session={session} node={node} world={world} openConsole={() => {}} />
+          <RetainedScope name="windows-setup">
+            <Setup session={session} node={node} world={world} openConsole={() => {}} />
+          </RetainedScope>
         </Suspense>
       </CommandErrorHost>
     </section>

@@ -2,7 +2,7 @@ import { Activity, type ReactNode, useEffect, useRef, useState } from 'react';
 import { getGenerationRules } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
-import { lazyView } from '#ui';
+import { lazyView, RetainedScope } from '#ui';
 import { type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
 import { watchFrontConsole } from './desktop-store.ts';
 import { KvmScreen } from './kvm-screen.tsx';
@@ -61,11 +61,13 @@ export function KvmSwitch(props: KvmSwitchProps): ReactNode {
       {known.map((name) => (
         <Activity key={name} mode={name === node ? 'visible' : 'hidden'}>
           <OpenHelpContext value={onHelp}>
-            {name === WORKSTATION ? (
-              <Desk session={session} />
-            ) : (
-              <KvmScreen session={session} node={name} tools={tools} />
-            )}
+            <RetainedScope name={name}>
+              {name === WORKSTATION ? (
+                <Desk session={session} />
+              ) : (
+                <KvmScreen session={session} node={name} tools={tools} />
+              )}
+            </RetainedScope>
           </OpenHelpContext>
         </Activity>
       ))}

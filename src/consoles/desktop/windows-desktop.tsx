@@ -14,6 +14,7 @@ import {
   type MenuEntry,
   type MenuItem,
   ReportProblemContext,
+  RetainedScope,
   useWindowManager,
   type WindowDefinition,
 } from '#ui';
@@ -142,7 +143,11 @@ export const RunningConsole = memo(function RunningConsole({
 }): ReactNode {
   const world = useWorld(session);
   const { load: Console } = consoleRegistry[id];
-  return <Console session={session} node={node} world={world} openConsole={openConsole} />;
+  return (
+    <RetainedScope name={id}>
+      <Console session={session} node={node} world={world} openConsole={openConsole} />
+    </RetainedScope>
+  );
 });
 
 /** Shows the computer's system clock, which may be skewed (F-31). */

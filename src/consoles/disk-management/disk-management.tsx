@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNodeByName, getDiskSignature } from '#domain/selectors';
-import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, StatusBar } from '#ui';
+import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, StatusBar, useRetainedState } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -41,8 +41,8 @@ export function DiskManagement({ session, node }: ConsoleProps): ReactNode {
   const uninitialized = listUninitializedDisks(rows);
   const offerInitialization = (): DiskDialogRequest | null =>
     uninitialized.length === 0 ? null : { kind: 'initialise', first: uninitialized.map((row) => row.number) };
-  const [dialog, setDialog] = useState<DiskDialogRequest | null>(offerInitialization);
-  const [selected, setSelected] = useState<number | null>(null);
+  const [dialog, setDialog] = useRetainedState<DiskDialogRequest | null>('dialog', offerInitialization);
+  const [selected, setSelected] = useRetainedState<number | null>('selected', null);
   const [message, setMessage] = useState('');
   const rescan = () => {
     setMessage(t('disk.rescanned', { count: rows.length }));

@@ -1,7 +1,7 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { CheckBox, Wizard, WizardError } from '#ui';
+import { CheckBox, useRetainedState, Wizard, WizardError } from '#ui';
 import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
 import { submitChanges } from '../shared/submission.ts';
@@ -26,8 +26,8 @@ export function InitializeDiskWizard({
   onClose,
 }: InitializeDiskWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const [checked, setChecked] = useState<readonly number[]>(first);
-  const [checkedDynamic, setDynamic] = useState<readonly number[]>([]);
+  const [checked, setChecked] = useRetainedState<readonly number[]>('initialize.checked', first);
+  const [checkedDynamic, setDynamic] = useRetainedState<readonly number[]>('initialize.checkedDynamic', []);
   const chosen = rows.filter((row) => checked.includes(row.number));
   const dynamic = chosen.filter((row) => checkedDynamic.includes(row.number));
   const emptyReason = rows.length === 0 ? t('disk.initialise.noneLeft') : t('disk.initialise.none');

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { ListColumn, MenuItem, TreeNode } from '#ui';
+import { useRetainedState } from '#ui';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { canUseDirectory, DirectoryNotice } from '../shared/directory-notice.tsx';
@@ -33,7 +34,7 @@ const subfolders: Readonly<Partial<Record<TreeLocation, TreeLocation>>> = {
 export function DnsConsole({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);
-  const [place, setPlace] = useState<TreeLocation>('zone');
+  const [place, setPlace] = useRetainedState<TreeLocation>('place', 'zone');
   const [shown, setShown] = useState<NameRecord>();
   const [deleting, setDeleting] = useState<NameRecord>();
   if (!canUseDirectory(world, node)) return <DirectoryNotice world={world} node={node} />;

@@ -2,7 +2,7 @@ import { useCallback, useMemo, useState } from 'react';
 import type { World } from '#domain';
 import { listWindowsEvents, type WindowsEvent, withLocalTimestamps } from '#domain/selectors';
 import { currentLanguage } from '#i18n';
-import { type ListColumn, type ListSort, sortRows } from '#ui';
+import { type ListColumn, type ListSort, sortRows, useRetainedState } from '#ui';
 import { type EventFilter, emptyEventFilter, isFilterActive, matchesFilter } from './event-filter.ts';
 import { EVENTS_PER_PAGE, filterEventsByLog, type LogName } from './event-rows.ts';
 
@@ -50,8 +50,8 @@ export function useEventViewerState(
   node: string,
   columns: readonly ListColumn<WindowsEvent>[],
 ): EventViewerState {
-  const [place, go] = useState<LogTreeSelection>('System');
-  const [filters, setFilters] = useState(noFilters);
+  const [place, go] = useRetainedState<LogTreeSelection>('place', 'System');
+  const [filters, setFilters] = useRetainedState('filters', noFilters);
   const [chosen, setChosen] = useState(nothingSelected);
   const [sort, setSort] = useState<ListSort>(NEWEST_FIRST);
   const [lines, setLines] = useState(EVENTS_PER_PAGE);

@@ -1,9 +1,18 @@
 import type { TFunction } from 'i18next';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { canReachDomainController, findNodeByName } from '#domain/selectors';
-import { ConsoleFrame, findTreeNode, ListView, type MenuEntry, SplitPane, StatusBar, TreeView } from '#ui';
+import {
+  ConsoleFrame,
+  findTreeNode,
+  ListView,
+  type MenuEntry,
+  SplitPane,
+  StatusBar,
+  TreeView,
+  useRetainedState,
+} from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useRegisterHelpTopic } from '../shared/help.ts';
@@ -44,7 +53,7 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
   const texts = createManagerFormatters(t);
   const { tree, place, showsAdminGroups, expanded, selected, ...actions } = useNavigation(world, texts);
   const { setExpanded, setSelected, navigate, showAdminGroups } = actions;
-  const [dialog, setDialog] = useState<ManagerDialogRequest | null>(null);
+  const [dialog, setDialog] = useRetainedState<ManagerDialogRequest | null>('dialog', null);
   const close = () => setDialog(null);
   const rows = buildManagerRows(world, place, tree, texts, t('binding.all'));
   const menuOf = (at: TreeLocation) =>
@@ -122,11 +131,14 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
 
 /** Tracks the selection in both panes and the layout of the tree. */
 function useNavigation(world: World, texts: ManagerFormatters) {
-  const [chosenPlace, setPlace] = useState<TreeLocation>(createTreeLocation('servers'));
-  const [showsAdminGroups, setShowsAdminGroups] = useState(false);
+  const [chosenPlace, setPlace] = useRetainedState<TreeLocation>(
+    'chosenPlace',
+    createTreeLocation('servers'),
+  );
+  const [showsAdminGroups, setShowsAdminGroups] = useRetainedState('showsAdminGroups', false);
   // Only the user's changes are stored, so that a new storage group appears expanded.
-  const [toggled, setToggled] = useState<readonly string[]>([]);
-  const [chosenRow, setSelected] = useState<string | null>(null);
+  const [toggled, setToggled] = useRetainedState<readonly string[]>('toggled', []);
+  const [chosenRow, setSelected] = useRetainedState<string | null>('chosenRow', null);
   const tree = buildOrganizationTree(world, showsAdminGroups, texts);
   const defaults = getInitiallyExpandedIds(tree);
   const expanded = symmetricDifference(defaults, toggled);

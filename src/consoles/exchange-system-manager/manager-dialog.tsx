@@ -70,8 +70,7 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
       />
     );
   if (kind === 'merge') return <MergeWizard {...props} />;
-  if (kind === 'move')
-    return <MoveMailboxWizard {...common} place={place} mailboxes={placed.store.mailboxes} />;
+  if (kind === 'move') return <MoveMailboxWizard {...common} place={place} />;
   const confirmation = confirmationKinds.find((one) => one === kind);
   return confirmation === undefined ? null : <StoreConfirmationBox {...props} question={confirmation} />;
 }

@@ -1,8 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findEvsByName } from '#domain/selectors';
 import { formatDuration } from '#i18n';
-import { TextField, Wizard, type WizardPage } from '#ui';
+import { TextField, useRetainedState, Wizard, type WizardPage } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { ManagerDialogProps } from './manager-dialog-props.ts';
 import { MergeReport } from './merge-report.tsx';
@@ -19,7 +19,10 @@ export function MergeWizard({
 }: ManagerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const job = findLatestMerge(world, place);
-  const [pageId, setPageId] = useState(job?.state === 'running' ? 'progress' : 'welcome');
+  const [pageId, setPageId] = useRetainedState(
+    'merge.pageId',
+    job?.state === 'running' ? 'progress' : 'welcome',
+  );
   const command = buildRecoverMailboxDataCommand(place, node);
   const result = commands.query(command);
   const originalGroup = findEvsByName(world, place.server)?.recoveryGroup?.recovers ?? '';

@@ -1,5 +1,5 @@
 import type { CommandOf, ReasonCode, World } from '#domain';
-import { findStorageGroupByName, listExchangeVirtualServers, storesOf } from '#domain/selectors';
+import { listExchangeVirtualServers, storesOf } from '#domain/selectors';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
 import type { TreeLocation } from './tree-location.ts';
 
@@ -12,8 +12,8 @@ export type MailboxMovePageId = (typeof mailboxMovePageIds)[number];
 export interface MailboxMoveForm {
   readonly node: string;
   readonly place: TreeLocation;
-  /** The number of mailboxes to move. */
-  readonly mailboxes: number;
+  /** The IDs of the selected mailboxes, from `listDepartments`. */
+  readonly mailboxIds: readonly string[];
   readonly toServer: string;
   readonly toStorageGroup: string;
   readonly toStore: string;
@@ -49,7 +49,7 @@ export function listMoveTargets(world: World, server: string, from: TreeLocation
     );
 }
 
-/** Returns the initial wizard state, which moves all mailboxes to the first other server that has a store. */
+/** Returns the initial wizard state, whose destination is the first other server that has a store. */
 export function initialMoveWizardState(
   world: World,
   node: string,
@@ -59,12 +59,10 @@ export function initialMoveWizardState(
   const others = [...servers.filter((name) => name !== place.server), place.server];
   const toServer = others.find((name) => listMoveTargets(world, name, place).length > 0) ?? place.server;
   const [target] = listMoveTargets(world, toServer, place);
-  const evs = listExchangeVirtualServers(world).find(({ name }) => name === place.server);
-  const group = evs === undefined ? undefined : findStorageGroupByName(evs, place.storageGroup);
   const fields: MailboxMoveForm = {
     node,
     place,
-    mailboxes: group?.stores.find(({ name }) => name === place.store)?.mailboxes ?? 0,
+    mailboxIds: [],
     toServer,
     toStorageGroup: target?.storageGroup ?? '',
     toStore: target?.store ?? '',
@@ -89,7 +87,7 @@ export function buildMoveMailboxesCommand(form: MailboxMoveForm): CommandOf<'mov
     toServer: form.toServer,
     toStorageGroup: form.toStorageGroup,
     toStore: form.toStore,
-    mailboxes: form.mailboxes,
+    mailboxes: form.mailboxIds.length,
     skipCorrupt: form.skipsCorrupt ? form.skipCorrupt : 0,
     ...(form.isLater ? { beginsAt: form.beginsAt.trim() } : {}),
     ...(form.isLimited ? { endsAt: form.endsAt.trim() } : {}),

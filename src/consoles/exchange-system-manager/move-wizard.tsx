@@ -1,10 +1,11 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { listExchangeVirtualServers } from '#domain/selectors';
 import { formatDuration, formatNumber } from '#i18n';
 import {
   CheckBox,
+  CheckTree,
   NumberField,
   RadioGroup,
   Select,
@@ -16,6 +17,7 @@ import {
 import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { Draft } from '../shared/draft.ts';
 import { useCommandWizard } from '../shared/use-command-wizard.tsx';
+import { listDepartments } from './mailbox-list.ts';
 import {
   buildMoveMailboxesCommand,
   initialMoveWizardState,
@@ -29,8 +31,6 @@ import type { TreeLocation } from './tree-location.ts';
 
 export interface MoveMailboxWizardProps extends ConsoleDialogProps {
   readonly place: TreeLocation;
-  /** The number of mailboxes in the source store. */
-  readonly mailboxes: number;
   readonly world: World;
   readonly node: string;
 }
@@ -38,7 +38,6 @@ export interface MoveMailboxWizardProps extends ConsoleDialogProps {
 /** The Move Mailbox task of the Exchange Task Wizard. The move continues after the wizard closes. */
 export function MoveMailboxWizard({
   place,
-  mailboxes,
   world,
   node,
   commands,
@@ -56,14 +55,17 @@ export function MoveMailboxWizard({
   const result = commands.query(buildMoveMailboxesCommand(form));
   const content: Readonly<Record<MailboxMovePageId, ReactNode>> = {
     welcome: <p>{t('move.welcomeText')}</p>,
-    task: <TaskPage {...draft} mailboxes={mailboxes} />,
+    task: <TaskPage {...draft} world={world} />,
     target: <TargetPage {...draft} world={world} />,
     corrupt: <CorruptItemsPage {...draft} />,
     schedule: <SchedulePage {...draft} />,
     completing: <SummaryPage form={form} seconds={result.ok ? (result.simSeconds ?? 0) : 0} />,
   };
   const pages = mailboxMovePageIds.map((id): WizardPage<MailboxMovePageId> => {
-    const gate = wizard.gate(id);
+    const gate =
+      id === 'task' && form.mailboxIds.length === 0
+        ? { canNext: false, nextDisabledReason: t('move.noneSelected') }
+        : wizard.gate(id);
     return {
       id,
       title: t(`move.${id}`),
@@ -90,8 +92,14 @@ export function MoveMailboxWizard({
   );
 }
 
-function TaskPage({ mailboxes, fields, bind }: Draft<MailboxMoveForm> & { mailboxes: number }): ReactNode {
+function TaskPage({ world, fields, change }: Draft<MailboxMoveForm> & { world: World }): ReactNode {
   const { t } = useTranslation('consoles-esm');
+  const [departments] = useState(() => listDepartments(world, fields.place));
+  const children = departments.map(({ id, mailboxes }) => ({
+    id,
+    label: `${t(`move.department.${id}`)} (${formatNumber(mailboxes.length)})`,
+    children: mailboxes.map((mailbox) => ({ id: mailbox.id, label: mailbox.name, icon: 'mailbox' as const })),
+  }));
   return (
     <>
       <RadioGroup
@@ -100,15 +108,17 @@ function TaskPage({ mailboxes, fields, bind }: Draft<MailboxMoveForm> & { mailbo
         onChange={() => {}}
         options={[{ id: 'move', label: t('move.moveMailbox') }]}
       />
-      <p>{t('move.moveHelp')}</p>
-      <NumberField
-        label={t('move.howMany')}
-        labelPlacement="side"
-        {...bind('mailboxes')}
-        min={1}
-        max={Math.max(1, mailboxes)}
-        description={t('move.howManyNote', { count: mailboxes, store: fields.place.store })}
-      />
+      <div className="k-mailbox-list">
+        <CheckTree
+          label={t('move.mailboxes')}
+          nodes={[{ id: 'store', label: fields.place.store, children }]}
+          initiallyExpandedIds={['store']}
+          checkedIds={fields.mailboxIds}
+          onChange={(mailboxIds) => change({ mailboxIds })}
+          mixedText={t('move.partlySelected')}
+        />
+      </div>
+      <p role="status">{`${t('move.selected')}: ${formatNumber(fields.mailboxIds.length)}`}</p>
     </>
   );
 }
@@ -196,7 +206,12 @@ function SummaryPage({ form, seconds }: { form: MailboxMoveForm; seconds: number
     <>
       <p>{t('move.completingText')}</p>
       <ul className="k-summary">
-        <li>{t('move.summaryCount', { count: form.mailboxes, shown: formatNumber(form.mailboxes) })}</li>
+        <li>
+          {t('move.summaryCount', {
+            count: form.mailboxIds.length,
+            shown: formatNumber(form.mailboxIds.length),
+          })}
+        </li>
         <li>{t('move.summaryFrom', { place: `${form.place.server}, ${form.place.store}` })}</li>
         <li>{t('move.summaryTo', { place: `${form.toServer}, ${form.toStore}` })}</li>
         <li>{form.isLater ? t('move.summaryLater', { time: form.beginsAt }) : t('move.summaryNow')}</li>

@@ -1,6 +1,14 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ActionPane, ConsoleFrame, listBranchIds, MessageBox, SplitPane, TreeView } from '#ui';
+import {
+  ActionPane,
+  ConsoleFrame,
+  listBranchIds,
+  MessageBox,
+  SplitPane,
+  TreeView,
+  useRetainedState,
+} from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
@@ -34,26 +42,42 @@ interface Selection {
   readonly detail?: string | null;
 }
 
-/** The console of a current cluster. It runs on the management workstation, and connects to any node that answers. */
-export function FailoverClusterManager({ session, node, world }: ConsoleProps): ReactNode {
-  const { t } = useTranslation(['consoles-failover', 'consoles-cluadmin']);
-  const [chosen, select] = useState<Selection>({ page: 'cluster' });
-  const [collapsed, setCollapsed] = useState<readonly string[]>([]);
-  const [dialog, setDialog] = useState<DialogRequest | null>(null);
-  const [latest, setLatest] = useState<{ readonly activity: Activity; readonly takenBack: number } | null>(
-    null,
-  );
-  // An undo takes the action back, and its line with it.
-  const activity = latest?.takenBack === session.takenBack() ? latest.activity : null;
-  const [dismissed, dismiss] = useState<Activity | null>(null);
+interface LatestActivity {
+  readonly activity: Activity;
+  readonly takenBack: number;
+}
+
+/** Returns the console's task runner and its latest activity. */
+function useActivity(session: ConsoleProps['session']) {
+  const { t } = useTranslation('consoles-failover');
+  const [latest, setLatest] = useRetainedState<LatestActivity | null>('activity', null);
+  const [restored] = useState(latest);
+  // A script does not survive a reload.
+  if (latest === restored && latest?.activity.isRunning === true)
+    setLatest({
+      ...latest,
+      activity: { ...latest.activity, isRunning: false, errors: [t('problem.reloaded')] },
+    });
   const engine = useCommands(session);
   const commands = useMemo(
     () =>
       createTaskRunner(session, engine, (activity) =>
         setLatest({ activity, takenBack: session.takenBack() }),
       ),
-    [session, engine],
+    [session, engine, setLatest],
   );
+  // An undo takes the action back, and its line with it.
+  return { activity: latest?.takenBack === session.takenBack() ? latest.activity : null, commands };
+}
+
+/** The console of a current cluster. It runs on the management workstation, and connects to any node that answers. */
+export function FailoverClusterManager({ session, node, world }: ConsoleProps): ReactNode {
+  const { t } = useTranslation(['consoles-failover', 'consoles-cluadmin']);
+  const [chosen, select] = useRetainedState<Selection>('chosen', { page: 'cluster' });
+  const [collapsed, setCollapsed] = useRetainedState<readonly string[]>('collapsed', []);
+  const [dialog, setDialog] = useRetainedState<DialogRequest | null>('dialog', null);
+  const { activity, commands } = useActivity(session);
+  const [dismissed, dismiss] = useState(activity);
 
   const pages = listPages(world);
   const page = [chosen.page, 'cluster' as const].find((one) => pages.includes(one)) ?? 'overview';

@@ -1,8 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
 import { findLicenseProblem, findNodeByName } from '#domain/selectors';
-import { useCloseWindow, Wizard, type WizardPage } from '#ui';
+import { useCloseWindow, useRetainedState, Wizard, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useLicenseSelectionPage } from '../shared/license-page.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
@@ -26,7 +26,7 @@ function Setup({
   const { t } = useTranslation('consoles-goexchange');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const [isUninstall] = useState(computer.goexchange !== undefined);
+  const [isUninstall] = useRetainedState('isUninstall', computer.goexchange !== undefined);
   const { page, command } = useLicenseSelectionPage('installGoExchange', world, computer, commands);
   const names = { node, evs: computer.goexchange?.evs ?? '' };
   const removal: WizardPage = {

@@ -11,6 +11,7 @@ import {
   StatusBar,
   type TreeNode,
   TreeView,
+  useRetainedState,
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -40,11 +41,11 @@ export function GoExchangeConsole(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const commands = useCommands(props.session);
   const world = useWorldByMinute(props);
-  const [selection, setSelection] = useState<{ id: string; row: string | null }>({
+  const [selection, setSelection] = useRetainedState<{ id: string; row: string | null }>('selection', {
     id: fixedBranchIds.maintenance,
     row: props.node,
   });
-  const [dialog, open] = useState<ServerDialogRequest | null>(null);
+  const [dialog, open] = useRetainedState<ServerDialogRequest | null>('dialog', null);
   const servers = listManagedServers(world, props.node);
   const place = resolveTreeLocation(servers, selection.id);
   const { server, view } = place;

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { simulatedUserRights } from '#domain/selectors';
 import type { ListColumn, TreeNode } from '#ui';
+import { useRetainedState } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { canUseDirectory, DirectoryNotice } from '../shared/directory-notice.tsx';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
@@ -38,7 +39,7 @@ const parseLocation = (id: string): TreeLocation => ({
 export function GroupPolicy({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'values']);
   const commands = useCommands(session, node);
-  const [place, setPlace] = useState<string>('domain');
+  const [place, setPlace] = useRetainedState<string>('place', 'domain');
   const [shown, setShown] = useState<string | null>(null);
   if (shown === null && !canUseDirectory(world, node)) return <DirectoryNotice world={world} node={node} />;
   const { policy, showsSettings } = parseLocation(place);

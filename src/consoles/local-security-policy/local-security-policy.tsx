@@ -1,9 +1,9 @@
 import type { TFunction } from 'i18next';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight } from '#domain';
 import { findNodeByName, isRightDefinedByPolicy, listUserRightHolders } from '#domain/selectors';
-import { type ListColumn, type TreeNode, useSetWindowTitle } from '#ui';
+import { type ListColumn, type TreeNode, useRetainedState, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
@@ -30,8 +30,8 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
   const { t } = useTranslation(['consoles-windows', 'values']);
   const commands = useCommands(session, node);
   useSetWindowTitle(t('policy.title'));
-  const [place, setPlace] = useState<TreeLocation>('rights');
-  const [shown, setShown] = useState<UserRight | null>(null);
+  const [place, setPlace] = useRetainedState<TreeLocation>('place', 'rights');
+  const [shown, setShown] = useRetainedState<UserRight | null>('shown', null);
   const computer = findNodeByName(world, node);
   const rights = computer === undefined ? [] : listUserRightRows(world, computer);
   const isDefined = (right: UserRight) => computer?.domain != null && isRightDefinedByPolicy(world, right);

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { describeStaticAddress } from '#content';
 import type { ComputerNode } from '#domain';
 import { translate } from '#i18n';
-import { Button, ListBox, TextField } from '#ui';
+import { Button, ListBox, TextField, useRetainedState } from '#ui';
 import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { AdapterProperties } from './adapter-properties.tsx';
 import type { ConnectionRow } from './connection-list.ts';
@@ -26,9 +26,9 @@ const items = ['client', 'sharing', 'tcpip'] as const;
 export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNode {
   const { computer, row, commands, onClose } = props;
   const { t } = useTranslation('consoles-windows');
-  const [form, setForm] = useState<TcpipForm>(() => createTcpipForm(row.nic));
+  const [form, setForm] = useRetainedState<TcpipForm>('connection.form', () => createTcpipForm(row.nic));
   const [selected, setSelected] = useState<readonly string[]>(['tcpip']);
-  const [isTcpip, setTcpip] = useState(false);
+  const [isTcpip, setTcpip] = useRetainedState('connection.isTcpip', false);
   const commandFor = (settings: TcpipForm) =>
     buildConfigureConnectionCommand(settings, computer.name, row.adapter);
   const isChanged = differsFromAdapter(form, row.nic);

@@ -1,9 +1,17 @@
 import type { TFunction } from 'i18next';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, MessageBox, StatusBar } from '#ui';
+import {
+  ConsoleFrame,
+  type ListColumn,
+  ListView,
+  type MenuEntry,
+  MessageBox,
+  StatusBar,
+  useRetainedState,
+} from '#ui';
 import { ActionMenuBar, type AdditionalMenu } from '../shared/action-menu-bar.tsx';
 import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -28,10 +36,10 @@ type OpenDialog =
 export function NetworkConnections({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
-  const [selected, setSelected] = useState<string | null>(null);
+  const [selected, setSelected] = useRetainedState<string | null>('selected', null);
   // The Status dialog has separate state because it stays open behind the dialogs that it opens.
-  const [status, setStatus] = useState<string | null>(null);
-  const [dialog, setDialog] = useState<OpenDialog | null>(null);
+  const [status, setStatus] = useRetainedState<string | null>('status', null);
+  const [dialog, setDialog] = useRetainedState<OpenDialog | null>('dialog', null);
   const computer = findNodeByName(world, node);
   const rows: readonly Row[] =
     computer === undefined ? [] : connectionRows(world, computer).map((row) => ({ ...row, id: row.nic.id }));

@@ -1,7 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandResult } from '#domain';
-import { Button, IpAddressField, type IpAddressFieldProps, MessageBox, PropertySheet, RadioGroup } from '#ui';
+import {
+  Button,
+  IpAddressField,
+  type IpAddressFieldProps,
+  MessageBox,
+  PropertySheet,
+  RadioGroup,
+  useRetainedState,
+} from '#ui';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { createDraft, type Draft } from '../shared/draft.ts';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
@@ -22,7 +30,7 @@ export interface TcpipPropertiesProps {
  */
 export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const [draft, setDraft] = useState(form);
+  const [draft, setDraft] = useRetainedState('tcpip.draft', form);
   const [isAdvanced, setAdvanced] = useState(false);
   const [message, setMessage] = useState<{ kind: 'error' | 'warning'; text: string } | null>(null);
   const fields = createDraft(draft, (patch) => setDraft((before) => updateTcpipForm(before, patch)));

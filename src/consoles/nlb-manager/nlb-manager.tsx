@@ -13,6 +13,7 @@ import {
   type TreeNode,
   TreeView,
   useRefreshFlash,
+  useRetainedState,
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
@@ -34,10 +35,10 @@ type Translate = TFunction<'consoles-nlb'>;
 export function NlbManager({ session, world, node: from }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const commands = useCommands(session);
-  const [dialog, setDialog] = useState<NlbDialogRequest | null>(null);
-  const [selected, setSelected] = useState<string | null>(null);
-  const [expanded, setExpanded] = useState<readonly string[]>(['root', 'cluster']);
-  const [isRemoved, setRemoved] = useState(false);
+  const [dialog, setDialog] = useRetainedState<NlbDialogRequest | null>('dialog', null);
+  const [selected, setSelected] = useRetainedState<string | null>('selected', null);
+  const [expanded, setExpanded] = useRetainedState<readonly string[]>('expanded', ['root', 'cluster']);
+  const [isRemoved, setRemoved] = useRetainedState('isRemoved', false);
   const [answers, setAnswers] = useState<readonly NlbQueryResult[]>([]);
   const nlb = isRemoved ? undefined : world.nlb;
   const hosts = nlb?.hosts.map((host) => hostRow(world, nlb, host, from)) ?? [];

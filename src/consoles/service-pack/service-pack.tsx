@@ -1,8 +1,16 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, ServicePack as Pack, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { CheckBox, RadioGroup, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
+import {
+  CheckBox,
+  RadioGroup,
+  useCloseWindow,
+  useRetainedState,
+  Wizard,
+  WizardError,
+  type WizardPage,
+} from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { InstallProgressPage } from '../shared/install-progress-page.tsx';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
@@ -26,9 +34,9 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const [pack, setPack] = useState<Pack>(() => proposedPack(world));
-  const [page, setPage] = useState<Page>('welcome');
-  const [restarts, setRestarts] = useState(true);
+  const [pack, setPack] = useRetainedState<Pack>('pack', () => proposedPack(world));
+  const [page, setPage] = useRetainedState<Page>('page', 'welcome');
+  const [restarts, setRestarts] = useRetainedState('restarts', true);
   const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
   const job = findLatestJob(world, computer, ['installServicePack']);

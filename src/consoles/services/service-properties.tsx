@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import type { ServiceRow, StartType } from '#domain/selectors';
-import { Button, Select, TextField } from '#ui';
+import { Button, Select, TextField, useRetainedState } from '#ui';
 import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
@@ -25,8 +25,8 @@ const emptyDraft: PasswordDraft = { password: '', confirmation: '', isSaved: fal
 export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const { row, node, commands, onClose } = props;
-  const [chosen, setChosen] = useState<StartType>(row.startType);
-  const [draft, setDraft] = useState(emptyDraft);
+  const [chosen, setChosen] = useRetainedState<StartType>('service.chosen', row.startType);
+  const [draft, setDraft] = useRetainedState('service.draft', emptyDraft);
   const hasPassword = draft.password !== '' || draft.confirmation !== '';
   const setPassword = { type: 'setServicePassword', node, password: draft.password } as const;
   const mismatch = draft.password === draft.confirmation ? '' : t('properties.passwordMismatch');

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findNodeByName, type ServiceRow, serviceRows } from '#domain/selectors';
 import {
@@ -9,6 +9,7 @@ import {
   StatusBar,
   ToolBar,
   type ToolBarItem,
+  useRetainedState,
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -30,8 +31,8 @@ import '../shared/windows-consoles.css';
 export function ServicesConsole({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const { commands, startErrorBox } = useServiceCommands(session, node);
-  const [selected, setSelected] = useState<string | null>(null);
-  const [openId, setOpenId] = useState<string | null>(null);
+  const [selected, setSelected] = useRetainedState<string | null>('selected', null);
+  const [openId, setOpenId] = useRetainedState<string | null>('openId', null);
   const computer = findNodeByName(world, node);
   const rows = computer === undefined ? [] : serviceRows(world, computer);
   const shown = rows.find((row) => row.id === openId);

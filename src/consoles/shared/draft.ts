@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useRetainedState } from '#ui';
 
 /** The unsaved input of a dialog, property sheet or wizard. */
 export interface Draft<Fields> {
@@ -21,9 +22,16 @@ export interface Draft<Fields> {
   };
 }
 
-/** Holds a draft for as long as the calling component is mounted. */
-export function useDraft<Fields>(initial: Fields | (() => Fields)): Draft<Fields> {
-  const [fields, setFields] = useState(initial);
+/**
+ * Holds a draft for as long as the calling component is mounted, and across a reload of the page. It needs a
+ * `name` only if another draft with the same fields can be open in the same window.
+ */
+export function useDraft<Fields extends object>(
+  initial: Fields | (() => Fields),
+  name = 'draft',
+): Draft<Fields> {
+  const [first] = useState(initial);
+  const [fields, setFields] = useRetainedState(`${name}(${Object.keys(first)})`, first);
   return createDraft(fields, (patch) => setFields((before) => ({ ...before, ...patch })));
 }
 

@@ -1,8 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandResult, ComputerNode, World } from '#domain';
 import { listEvssOnNode } from '#domain/selectors';
-import { NumberField, RadioGroup, WizardError, type WizardPage } from '#ui';
+import { NumberField, RadioGroup, useRetainedState, WizardError, type WizardPage } from '#ui';
 import { getRejectionMessage, warningTexts } from './reason-text.ts';
 import type { CommandRunner } from './use-commands.tsx';
 import { WarningList } from './warning-list.tsx';
@@ -18,8 +18,8 @@ export function useLicenseSelectionPage(
   commands: CommandRunner,
 ) {
   const { t } = useTranslation('consoles-goexchange');
-  const [picked, setPicked] = useState(computer.goexchange?.evs);
-  const [typed, setTyped] = useState<number | null>(null);
+  const [picked, setPicked] = useRetainedState('license.picked', computer.goexchange?.evs);
+  const [typed, setTyped] = useRetainedState<number | null>('license.typed', null);
   const node = computer.name;
   const offered = listEvssOnNode(world, computer);
   const chosen = offered.find(({ name }) => offered.length === 1 || name === picked);

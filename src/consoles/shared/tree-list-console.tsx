@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   ConsoleFrame,
@@ -10,6 +10,7 @@ import {
   StatusBar,
   type TreeNode,
   TreeView,
+  useRetainedState,
 } from '#ui';
 import { ActionMenuBar } from './action-menu-bar.tsx';
 
@@ -49,8 +50,8 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
 ): ReactNode {
   const { place, rows, properties, deleteItem, status } = props;
   const { t } = useTranslation('consoles-windows');
-  const [expanded, setExpanded] = useState(props.openIds);
-  const [selected, setSelected] = useState<string | null>(null);
+  const [expanded, setExpanded] = useRetainedState('treeList.expanded', props.openIds);
+  const [selected, setSelected] = useRetainedState<string | null>('treeList.selected', null);
   const chosen = rows.some(({ id }) => id === selected) ? selected : null;
   const menuOf = (id: string | null) => [
     ...(props.actions ?? []),

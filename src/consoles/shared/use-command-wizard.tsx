@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Reason } from '#domain';
-import { WizardError, type WizardPage } from '#ui';
+import { useRetainedState, WizardError, type WizardPage } from '#ui';
 import { type Draft, useDraft } from './draft.ts';
 import { translateReason } from './reason-text.ts';
 import type { CommandRunner } from './use-commands.tsx';
@@ -25,14 +25,14 @@ export interface CommandWizard<Fields, Page extends string> {
 }
 
 /** Holds a wizard's draft and current page, and validates the draft as the user types. */
-export function useCommandWizard<Fields, Page extends string>(
+export function useCommandWizard<Fields extends object, Page extends string>(
   spec: WizardSpec<Fields, Page>,
   createState: () => WizardState<Fields, Page>,
   lastInputPage: (fields: Fields) => NoInfer<Page>,
   commands: CommandRunner,
 ): CommandWizard<Fields, Page> {
   const [initial] = useState(createState);
-  const [page, goTo] = useState(initial.page);
+  const [page, goTo] = useRetainedState('commandWizard.page', initial.page);
   const draft = useDraft(initial.fields);
   const { fields } = draft;
   const validatePage = (id: Page) =>

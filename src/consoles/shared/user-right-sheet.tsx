@@ -1,7 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight, World } from '#domain';
 import { localAdministratorsGroup, sameName } from '#domain/selectors';
+import { useRetainedState } from '#ui';
 import { CommandSheet, type ConsoleDialogProps } from './command-dialogs.tsx';
 import { buildMembershipCommands, type MembershipCommandFactory } from './member-changes.ts';
 import { MemberEditor } from './member-editor.tsx';
@@ -26,7 +27,7 @@ export interface UserRightSheetProps extends ConsoleDialogProps {
 export function UserRightSheet(props: UserRightSheetProps): ReactNode {
   const { world, right, before, extraGroups = [], note, commandOf, commands, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'values']);
-  const [holders, setHolders] = useState(before);
+  const [holders, setHolders] = useRetainedState('userRight.holders', before);
   const changes = buildMembershipCommands(before, holders, commandOf);
   const warnings = changes.flatMap((command) => warningTexts(commands.query(command)));
   const normalizeName = (typed: string) => {

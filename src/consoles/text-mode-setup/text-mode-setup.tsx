@@ -4,6 +4,7 @@ import type { BackupSet, Command, ComputerNode, World } from '#domain';
 import { computerState, findNodeByName } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
+import { useRetainedState } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { useWorld } from '../shared/use-world.ts';
@@ -40,7 +41,7 @@ interface SetupPromptsProps {
 
 function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
-  const [state, setState] = useState<SetupState>(initialSetupState);
+  const [state, setState] = useRetainedState<SetupState>('textMode.state', initialSetupState);
   const screen = useRef<HTMLElement>(null);
   const { page } = state;
   const titleId = useId();

@@ -1,10 +1,10 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
 import type { Account, World } from '#domain';
 import { domainAdministratorGroups, domainAdministratorGroupsOf } from '#domain/selectors';
 import { translate } from '#i18n';
-import { CheckBox, GroupBox, TextField } from '#ui';
+import { CheckBox, GroupBox, TextField, useRetainedState } from '#ui';
 import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { createDraft, type Draft } from '../shared/draft.ts';
 import { buildMembershipCommands } from '../shared/member-changes.ts';
@@ -28,13 +28,13 @@ export interface AccountPropertiesProps extends ConsoleDialogProps {
 /** A user account's property sheet, which edits its display name, account options and groups (L-47). */
 export function AccountProperties({ account, world, commands, onClose }: AccountPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const [edits, setEdits] = useState<Partial<AccountFields>>({});
+  const [edits, setEdits] = useRetainedState<Partial<AccountFields>>('account.edits', {});
   const draft = createDraft<AccountFields>({ ...getAccountFields(account), ...edits }, (patch) =>
     setEdits({ ...edits, ...patch }),
   );
   const accountChanges = buildAccountCommands(account, edits);
   const before = domainAdministratorGroupsOf(account);
-  const [groups, setGroups] = useState<readonly string[]>(before);
+  const [groups, setGroups] = useRetainedState<readonly string[]>('account.groups', before);
   const groupChanges = buildMembershipCommands(before, groups, createMembershipCommandFactory(account.name));
   const changes = [...accountChanges, ...groupChanges];
   const result = commands.query(accountChanges[0] ?? { type: 'setUserProperties', name: account.name });

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, World } from '#domain';
 import { exchangeDelegations } from '#domain/selectors';
-import { Button, Icon, ListBox, Wizard, type WizardPage } from '#ui';
+import { Button, Icon, ListBox, useRetainedState, Wizard, type WizardPage } from '#ui';
 import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { formatPrincipal } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
@@ -29,9 +29,9 @@ export function ExchangeDelegationWizard({
   onClose,
 }: ExchangeDelegationWizardProps): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'values']);
-  const [page, setPage] = useState<ExchangeDelegationPageId>('welcome');
+  const [page, setPage] = useRetainedState<ExchangeDelegationPageId>('delegation.page', 'welcome');
   const before = exchangeDelegations(world);
-  const [list, setList] = useState(before);
+  const [list, setList] = useRetainedState('delegation.list', before);
   const changes = buildDelegationCommands(before, list);
   const [first] = changes;
   const rejection = first === undefined ? '' : getRejectionMessage(commands.query(first));

@@ -1,8 +1,9 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Account, World } from '#domain';
 import { listDomainAccounts } from '#domain/selectors';
 import type { MenuEntry, MenuItem } from '#ui';
+import { useRetainedState } from '#ui';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -22,7 +23,10 @@ export interface AccountActions {
 /** Provides the menu items for user accounts, and their dialogs. */
 export function useAccountActions(world: World, commands: CommandRunner): AccountActions {
   const { t } = useTranslation('consoles-windows');
-  const [open, setOpen] = useState<{ readonly action: AccountAction; readonly id: string } | null>(null);
+  const [open, setOpen] = useRetainedState<{ readonly action: AccountAction; readonly id: string } | null>(
+    'account.open',
+    null,
+  );
   const account = listDomainAccounts(world).find((each) => each.id === open?.id);
   const close = () => setOpen(null);
   const begin = (action: AccountAction, id: string) => setOpen({ action, id });

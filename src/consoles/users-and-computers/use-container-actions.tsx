@@ -1,7 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { MenuItem } from '#ui';
+import { useRetainedState } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { ComputersContainerProperties, NewComputerDialog } from './computer-dialogs.tsx';
 import type { DirectoryLocation } from './directory-tree.ts';
@@ -28,7 +29,7 @@ export interface ContainerActions {
 /** Provides the New and Delegate menu items, the Computers container's properties, and their dialogs. */
 export function useContainerActions(world: World, commands: CommandRunner): ContainerActions {
   const { t } = useTranslation('consoles-windows');
-  const [open, setOpen] = useState<keyof typeof dialogs | null>(null);
+  const [open, setOpen] = useRetainedState<keyof typeof dialogs | null>('container.open', null);
   const item = (id: keyof typeof dialogs): MenuItem => ({
     id,
     label: t(`users.menu.${id}`),

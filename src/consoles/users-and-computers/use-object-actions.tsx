@@ -1,8 +1,9 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { exchangeGroups, findComputerObject } from '#domain/selectors';
 import type { MenuEntry, MenuItem } from '#ui';
+import { useRetainedState } from '#ui';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -32,7 +33,7 @@ const findExchangeGroup = (name: string) => exchangeGroups.find((group) => group
 export function useObjectActions(world: World, commands: CommandRunner): ObjectActions {
   const { t } = useTranslation('consoles-windows');
   const accounts = useAccountActions(world, commands);
-  const [open, setOpen] = useState<OpenDialog | null>(null);
+  const [open, setOpen] = useRetainedState<OpenDialog | null>('object.open', null);
   const properties = (name: string): MenuItem => ({
     id: 'properties',
     label: t('users.menu.properties'),

@@ -1,11 +1,20 @@
 import type { TFunction } from 'i18next';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
 import type { World } from '#domain';
 import { findNodeByName, getControllerName, listReachableControllers } from '#domain/selectors';
 import { translate } from '#i18n';
-import { ConsoleFrame, type ListColumn, ListView, SplitPane, StatusBar, type TreeNode, TreeView } from '#ui';
+import {
+  ConsoleFrame,
+  type ListColumn,
+  ListView,
+  SplitPane,
+  StatusBar,
+  type TreeNode,
+  TreeView,
+  useRetainedState,
+} from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { canUseDirectory, DirectoryNotice } from '../shared/directory-notice.tsx';
@@ -36,9 +45,9 @@ interface ListRow {
 export function UsersAndComputers({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);
-  const [place, setPlace] = useState<DirectoryLocation>('users');
-  const [expanded, setExpanded] = useState<readonly string[]>(['root', 'domain']);
-  const [selected, setSelected] = useState<string | null>(null);
+  const [place, setPlace] = useRetainedState<DirectoryLocation>('place', 'users');
+  const [expanded, setExpanded] = useRetainedState<readonly string[]>('expanded', ['root', 'domain']);
+  const [selected, setSelected] = useRetainedState<string | null>('selected', null);
   const containers = useContainerActions(world, commands);
   const objects = useObjectActions(world, commands);
   if (containers.dialog === null && !canUseDirectory(world, node))

@@ -1,8 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, WindowsComponent } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
+import { useCloseWindow, useRetainedState, Wizard, WizardError, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { InstallProgressPage } from '../shared/install-progress-page.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
@@ -22,8 +22,8 @@ export function WindowsComponentsWizard({ session, node, world }: ConsoleProps):
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const [chosen, setChosen] = useState<readonly WindowsComponent[]>([]);
-  const [page, setPage] = useState<Page>('select');
+  const [chosen, setChosen] = useRetainedState<readonly WindowsComponent[]>('chosen', []);
+  const [page, setPage] = useRetainedState<Page>('page', 'select');
   const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
   const job = findLatestJob(world, computer, ['installWindowsComponents']);

@@ -1,6 +1,6 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { type Selection, Tree } from 'react-aria-components';
-import { applyCheckedNodes, getCheckState, listCheckedNodeIds, listLeafIds } from './check-tree-model.ts';
+import { applyCheckedNodes, getCheckStates, listCheckedNodeIds, listLeafIds } from './check-tree-model.ts';
 import { listBranchIds, type TreeNode } from './tree-model.ts';
 import { renderTreeNodes } from './tree-view.tsx';
 
@@ -12,14 +12,20 @@ export interface CheckTreeProps {
   readonly onChange: (checkedIds: readonly string[]) => void;
   /** The screen reader text for a branch in which only some leaves are checked. */
   readonly mixedText: string;
+  /** By default, all branches start expanded. */
+  readonly initiallyExpandedIds?: readonly string[];
 }
 
-/** A tree with a check box on each node. It starts fully expanded. */
-export function CheckTree({ label, nodes, checkedIds, onChange, mixedText }: CheckTreeProps): ReactNode {
+/** A tree with a check box on each node. */
+export function CheckTree(props: CheckTreeProps): ReactNode {
+  const { label, nodes, checkedIds, onChange, mixedText } = props;
+  const [expandedIds, setExpandedIds] = useState(() => props.initiallyExpandedIds ?? listBranchIds(nodes));
+  const states = getCheckStates(nodes, checkedIds);
   const describe = (node: TreeNode): TreeNode => ({
     ...node,
-    stateText: getCheckState(node, checkedIds) === 'mixed' ? mixedText : node.stateText,
-    children: node.children?.map(describe) ?? [],
+    stateText: states.get(node.id) === 'mixed' ? mixedText : node.stateText,
+    // A collapsed branch can have thousands of children, and one is enough to make it expandable.
+    children: node.children?.slice(0, expandedIds.includes(node.id) ? undefined : 1).map(describe) ?? [],
   });
   const onSelection = (selection: Selection) =>
     onChange(
@@ -28,7 +34,7 @@ export function CheckTree({ label, nodes, checkedIds, onChange, mixedText }: Che
         : applyCheckedNodes(nodes, checkedIds, [...selection].map(String)),
     );
   const renderCheckBox = (node: TreeNode) => {
-    const state = getCheckState(node, checkedIds);
+    const state = states.get(node.id);
     return (
       <span className="c-check-box" data-state={state} aria-hidden="true">
         <svg viewBox="0 0 9 9" width="9" height="9" aria-hidden="true">
@@ -46,7 +52,8 @@ export function CheckTree({ label, nodes, checkedIds, onChange, mixedText }: Che
         escapeKeyBehavior="none"
         selectedKeys={listCheckedNodeIds(nodes, checkedIds)}
         onSelectionChange={onSelection}
-        defaultExpandedKeys={listBranchIds(nodes)}
+        expandedKeys={expandedIds}
+        onExpandedChange={(keys) => setExpandedIds([...keys].map(String))}
       >
         {renderTreeNodes(nodes.map(describe), renderCheckBox)}
       </Tree>

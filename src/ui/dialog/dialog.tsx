@@ -244,6 +244,7 @@ function keepInside(element: HTMLElement, at: Offset): void {
   if (layer === null) return;
   const bounds = layer.getBoundingClientRect();
   element.style.maxHeight = `${bounds.height}px`;
+  element.style.setProperty('--desktop-inline-size', `${bounds.width}px`);
   // On narrow screens, dialogs fill the screen and have no offset.
   if (isNarrowScreen()) {
     setOffset(element, at, { x: 0, y: 0 });

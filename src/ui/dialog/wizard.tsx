@@ -1,5 +1,6 @@
 import { type ReactNode, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '../fields/button.tsx';
+import { useRetainedState } from '../retained-state.tsx';
 import { useTranslator } from '../use-text.ts';
 import { VisuallyHidden } from '../visually-hidden.tsx';
 import { Dialog } from './dialog.tsx';
@@ -79,7 +80,7 @@ interface WizardControl {
 function useWizard<Id extends string>(props: WizardProps<Id>): WizardControl {
   const first = props.pages[0];
   if (first === undefined) throw new Error('A wizard needs at least one page.');
-  const [ownId, setOwnId] = useState(first.id);
+  const [ownId, setOwnId] = useRetainedState('wizard.ownId', first.id);
   const [triedId, setTriedId] = useState<string | null>(null);
   const currentId = props.pageId ?? ownId;
   const page = props.pages.find((candidate) => candidate.id === currentId) ?? first;

@@ -1,8 +1,10 @@
-import { useMemo, useReducer } from 'react';
+import { useMemo } from 'react';
+import { useRetainedState } from '../retained-state.tsx';
 import {
   INITIAL_WINDOW_MANAGER_STATE,
   type OpenWindowOptions,
   type ResizeEdges,
+  type WindowManagerAction,
   type WindowManagerState,
   type WindowState,
   windowReducer,
@@ -36,9 +38,10 @@ export interface WindowManager {
  * desktop.
  */
 export function useWindowManager(initial: WindowManagerState = INITIAL_WINDOW_MANAGER_STATE): WindowManager {
-  const [state, dispatch] = useReducer(windowReducer, initial);
-  const actions = useMemo<WindowActions>(
-    () => ({
+  const [state, setState] = useRetainedState('windows', initial);
+  const actions = useMemo<WindowActions>(() => {
+    const dispatch = (action: WindowManagerAction) => setState((before) => windowReducer(before, action));
+    return {
       open: (id, options) => dispatch({ type: 'open', id, options }),
       close: (id) => dispatch({ type: 'close', id }),
       activate: (id) => dispatch({ type: 'activate', id }),
@@ -49,9 +52,8 @@ export function useWindowManager(initial: WindowManagerState = INITIAL_WINDOW_MA
       resize: (id, edges, dx, dy) => dispatch({ type: 'resize', id, edges, dx, dy }),
       cycle: (step) => dispatch({ type: 'cycle', step }),
       setBounds: (width, height) => dispatch({ type: 'bounds', width, height }),
-    }),
-    [],
-  );
+    };
+  }, [setState]);
   return { state, actions, openIds: state.opened };
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   applyCheckedNodes,
-  getCheckState,
+  getCheckStates,
   listCheckedNodeIds,
 } from '../../../src/ui/collection/check-tree-model.ts';
 
@@ -19,7 +19,7 @@ function toggle(checkedIds: readonly string[], id: string): readonly string[] {
 
 describe('the check box tree', () => {
   it('derives the state of a branch from its leaves', () => {
-    expect([[], ['b'], ['a', 'b', 'c']].map((ids) => getCheckState(root, ids))).toEqual([
+    expect([[], ['b'], ['a', 'b', 'c']].map((ids) => getCheckStates([root], ids).get(root.id))).toEqual([
       'cleared',
       'mixed',
       'checked',

@@ -5,7 +5,7 @@ import { explainPhase } from '../cluster-view/phase-text.ts';
 import { elementBounds } from '../messages/page-geometry.ts';
 import { findUsableElement, type Guidance, textGuidance } from './guidance.ts';
 import { findGuidedStep } from './lesson-clock.ts';
-import type { LessonStep } from './lesson-steps.ts';
+import { isLastLessonStep, type LessonStep } from './lesson-steps.ts';
 import { pointAtClusterView } from './point-at-wait.ts';
 
 type FailoverStep = Exclude<LessonStep, { readonly id: 'test' }>;
@@ -53,5 +53,8 @@ export function pointAtFailover(game: Game, isSimple = false): Guidance | null {
     return isHeld
       ? { ...textGuidance(t('coach:walkthrough.test')), goal: t('coach:wait.fault.goal'), isWatching: true }
       : null;
-  return isSimple ? explainSimply(game, step) : explainInDetail(game, step);
+  const guidance = isSimple ? explainSimply(game, step) : explainInDetail(game, step);
+  return isHeld && isLastLessonStep(step, isSimple)
+    ? { ...guidance, what: `${guidance.what} ${t('coach:walkthrough.skip')}` }
+    : guidance;
 }

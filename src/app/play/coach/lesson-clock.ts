@@ -1,6 +1,9 @@
 import { isClockForced } from '#session';
 import type { Game } from '../../game/game.ts';
-import { findLessonStep, type LessonStep } from './lesson-steps.ts';
+import { findLessonStep, isLastLessonStep, type LessonStep } from './lesson-steps.ts';
+
+/** The second half of a double-click would end a skip that has already started, so the skip waits this long. */
+const DOUBLE_CLICK_MS = 500;
 
 /** Returns the current step of a level that introduces failovers with the coach. */
 export const findGuidedStep = ({ session, disclosure }: Game, isSimple: boolean): LessonStep | null =>
@@ -14,6 +17,7 @@ export function holdClockForLesson(game: Game, isSimple: boolean): () => void {
   const { session, pacer, isLed } = game;
   const { pause, read } = game.lesson;
   let held: { readonly key: string; readonly release: () => void } | null = null;
+  let skipTimer: ReturnType<typeof setTimeout> | undefined;
 
   function release(): void {
     held?.release();
@@ -21,11 +25,17 @@ export function holdClockForLesson(game: Game, isSimple: boolean): () => void {
     pause.set(null);
   }
 
-  function proceed({ id, key }: LessonStep): void {
-    read.add(key);
+  function proceed(step: LessonStep): void {
+    read.add(step.key);
     release();
     if (pacer.status().reason === 'paused') pacer.resume();
-    if (id === 'test') pacer.skip();
+    if (step.id === 'test' || isLastLessonStep(step, isSimple))
+      skipTimer = setTimeout(() => skipRestOf(step), DOUBLE_CLICK_MS);
+  }
+
+  function skipRestOf({ key }: LessonStep): void {
+    const { pace } = pacer.status();
+    if (typeof pace === 'number' && findGuidedStep(game, isSimple)?.key === key) pacer.skip();
   }
 
   function update(): void {
@@ -51,6 +61,7 @@ export function holdClockForLesson(game: Game, isSimple: boolean): () => void {
   update();
   return () => {
     for (const unsubscribe of subscriptions) unsubscribe();
+    clearTimeout(skipTimer);
     release();
   };
 }

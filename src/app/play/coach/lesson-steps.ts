@@ -24,6 +24,10 @@ function findTestStep(world: World): LessonStep | null {
     : null;
 }
 
+/** Whether only waiting remains after this step, so that the clock skips to the end of the failover. */
+export const isLastLessonStep = ({ id }: LessonStep, isSimple: boolean): boolean =>
+  id === (isSimple ? 'start' : 'replay');
+
 /** Returns the current step. The simple diagram has no resources, so it omits the replay of the logs. */
 export function findLessonStep(world: World, disclosure: Disclosure, isSimple: boolean): LessonStep | null {
   if (world.goal.outcome !== 'running') return null;

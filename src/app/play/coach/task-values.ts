@@ -59,7 +59,7 @@ const listCallEntries: EntryLister<'callTechnician'> = (command, world) => {
 };
 
 const listMoveEntries: EntryLister<'moveMailboxes'> = ({ mailboxes, toServer, toStore, skipCorrupt }) => [
-  [t('consoles-esm:move.howMany'), mailboxes],
+  [t('consoles-esm:move.selected'), mailboxes],
   [t('consoles-esm:move.server'), toServer],
   [t('consoles-esm:move.store'), toStore],
   [t('consoles-esm:move.skip'), skipCorrupt ? true : undefined],

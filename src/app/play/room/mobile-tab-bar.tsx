@@ -1,4 +1,4 @@
-import { use } from 'react';
+import { type ReactNode, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../../game/game.ts';
 import { PlainButton } from '../../shell/controls/button.tsx';
@@ -26,10 +26,13 @@ export function MobileTabBar({
   game,
   view,
   onView,
+  unread,
 }: {
   readonly game: Game;
   readonly view: PlayScreenPaneId;
   readonly onView: (view: PlayScreenPaneId) => void;
+  /** The unread count, which appears on the sidebar's tab if that contains the pager. */
+  readonly unread: ReactNode;
 }) {
   const { t } = useTranslation(['room', 'cluster-view']);
   const visible = use(VisiblePanelsContext);
@@ -48,6 +51,7 @@ export function MobileTabBar({
         >
           <span aria-hidden="true">{tab.sign}</span>
           {t(tab.id === 'room' && !game.roles.technician ? 'cluster-view:title' : tab.key)}
+          {tab.id === 'pager' && game.roles.lead && visible.outage && unread}
         </PlainButton>
       ))}
     </nav>

@@ -46,6 +46,7 @@ import './sidebar.css';
 export { ClusterDiagram } from '../cluster-view/cluster-diagram.tsx';
 export { Setbacks } from './help/setbacks.tsx';
 export { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
+export { UnreadCount } from './unread-count.tsx';
 
 export type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
 

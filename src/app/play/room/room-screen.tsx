@@ -1,6 +1,7 @@
 import { type PropsWithChildren, use, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getLevelActivity } from '#session';
+import { RetainedScope } from '#ui';
 import type { Game } from '../../game/game.ts';
 import { DiskCopyWarning } from '../../game/saves/disk-copy-warning.tsx';
 import { StorageWarning } from '../../game/saves/storage-warning.tsx';
@@ -17,6 +18,7 @@ import { HandbookProvider } from './handbook-provider.tsx';
 import { RestartContext } from './help/restart-context.ts';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
 import { NewerRulesNotice } from './newer-rules-notice.tsx';
+import { useRetainedScreen } from './retained-screen.ts';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { SoundCaptions } from './sound-captions.tsx';
@@ -38,7 +40,9 @@ export function GameLayout(props: GameLayoutProps) {
   return (
     <HandbookProvider game={props.game}>
       <VisiblePanelsContext value={useVisiblePanels(props.game, props.aside !== undefined)}>
-        <Layout {...props} />
+        <RetainedScope name="" store={useRetainedScreen(props.game)}>
+          <Layout {...props} />
+        </RetainedScope>
       </VisiblePanelsContext>
     </HandbookProvider>
   );
@@ -114,7 +118,14 @@ function Room(props: GameLayoutProps) {
             afterInspector={afterInspector}
           />
         )}
-        {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
+        {visible.objectives && (
+          <MobileTabBar
+            game={game}
+            view={view}
+            onView={show}
+            unread={Panels && <Panels.UnreadCount game={game} isOpen={view === 'pager'} />}
+          />
+        )}
         <SoundCaptions game={game} />
         <MessageLayer session={session} />
         {!visible.all && <PanelIntroduction pacer={game.pacer} isHidden={dialog !== 'none'} />}

@@ -1,10 +1,9 @@
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 
 async function loadRoomPanels() {
-  const { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Setbacks, Sidebar } = await import(
-    './room-panels.tsx'
-  );
-  return { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Setbacks, Sidebar };
+  const { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Setbacks, Sidebar, UnreadCount } =
+    await import('./room-panels.tsx');
+  return { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Setbacks, Sidebar, UnreadCount };
 }
 
 /**

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findNodeByName } from '#domain/selectors';
-import { Button, ComboBox, FormDialog, MessageBox, Select } from '#ui';
+import { Button, ComboBox, FormDialog, MessageBox, Select, useRetainedState } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   type ClusterConnectionTarget,
@@ -27,8 +27,11 @@ export function OpenConnectionDialog({
   onWizard: (kind: 'newCluster' | 'addNodes') => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const [action, setAction] = useState<Action>(world.cluster === null ? 'create' : 'open');
-  const [name, setName] = useState('.');
+  const [action, setAction] = useRetainedState<Action>(
+    'openConnection.action',
+    world.cluster === null ? 'create' : 'open',
+  );
+  const [name, setName] = useRetainedState('openConnection.name', '.');
   const [problem, setProblem] = useState<ConnectionProblem | null>(null);
   const [isBrowsing, setBrowsing] = useState(false);
   const title = t('openConnection.title');

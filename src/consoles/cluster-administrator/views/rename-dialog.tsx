@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { TextField } from '#ui';
+import { TextField, useRetainedState } from '#ui';
 import { CommandDialog } from '../../shared/command-dialogs.tsx';
 import { getBlockedReason } from '../../shared/submission.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
@@ -16,7 +16,7 @@ export function RenameDialog({
 }: ClusterDialogProps & { object: ClusterObject }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [before] = useState(() => getNameIfRenamable(world, object) ?? '');
-  const [name, setName] = useState(before);
+  const [name, setName] = useRetainedState('rename.name', before);
   const command = buildRenameCommand(world, object, name.trim());
   const changes = command === null || name.trim() === before ? [] : [command];
   const rejection = getBlockedReason({ commands, changes });

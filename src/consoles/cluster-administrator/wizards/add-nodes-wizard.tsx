@@ -1,7 +1,16 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { analyzeConfiguration, rows } from '#domain/selectors';
-import { Button, ComboBox, ListBox, PasswordField, TextField, Wizard, WizardError } from '#ui';
+import {
+  Button,
+  ComboBox,
+  ListBox,
+  PasswordField,
+  TextField,
+  useRetainedState,
+  Wizard,
+  WizardError,
+} from '#ui';
 import { useDraft } from '../../shared/draft.ts';
 import { translateReason } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
@@ -26,7 +35,7 @@ import { useAddNodeJobs } from './use-node-jobs.ts';
 export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
   const { session, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
-  const [page, setPage] = useState<AddNodesPageId>('welcome');
+  const [page, setPage] = useRetainedState<AddNodesPageId>('addNodes.page', 'welcome');
   const { fields, change, bind } = useDraft(initialAddNodesFields);
   const cluster = world.cluster;
   const analysis = useAnalysis(page === 'analyzing', () =>

@@ -1,7 +1,16 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnalysisTask } from '#domain/selectors';
-import { Button, Dialog, Icon, isMotionReduced, ProgressBar, TaskList, TextField } from '#ui';
+import {
+  Button,
+  Dialog,
+  Icon,
+  isMotionReduced,
+  ProgressBar,
+  TaskList,
+  TextField,
+  useRetainedState,
+} from '#ui';
 import { countLeafAnalysisTasks, getWorstStatus, revealAnalysisTasks } from '../model/analysis-tasks.ts';
 import {
   analysisLabel,
@@ -27,7 +36,10 @@ export interface AnalysisProgress {
  * at a time.
  */
 export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTask[]): AnalysisProgress {
-  const [run, setRun] = useState<{ tasks: readonly AnalysisTask[]; done: number } | null>(null);
+  const [run, setRun] = useRetainedState<{ tasks: readonly AnalysisTask[]; done: number } | null>(
+    'analysis.run',
+    null,
+  );
   const [wasShown, setWasShown] = useState(false);
   if (isShown !== wasShown) {
     setWasShown(isShown);
@@ -44,7 +56,7 @@ export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTa
       STEP_MS,
     );
     return () => window.clearInterval(timer);
-  }, [isRunning]);
+  }, [isRunning, setRun]);
   return { tasks, done, isDone, restart: () => setRun(start(analyze())) };
 }
 

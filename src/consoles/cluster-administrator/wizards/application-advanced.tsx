@@ -55,7 +55,7 @@ function AdvancedSheet({
   onClose,
 }: ApplicationPageProps & { category: Category; onClose: () => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const draft = useDraft(fields);
+  const draft = useDraft(fields, 'advanced');
   const page = { world, ...draft };
   return (
     <PropertySheet

@@ -11,6 +11,7 @@ import {
   RadioGroup,
   Select,
   TextField,
+  useRetainedState,
   Wizard,
 } from '#ui';
 import type { Draft } from '../../shared/draft.ts';
@@ -42,7 +43,7 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
   const { page, draft } = wizard;
   const { fields, change, bind } = draft;
   const { domain } = world.directory;
-  const [jobId, setJobId] = useState<JobId | null>(null);
+  const [jobId, setJobId] = useRetainedState<JobId | null>('newCluster.jobId', null);
   const analysis = useAnalysis(page === 'analyzing', () =>
     analyzeConfiguration(session.frame().world, { ...fields, kind: 'create', nodes: [fields.node.trim()] }),
   );

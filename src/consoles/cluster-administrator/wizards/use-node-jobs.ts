@@ -1,6 +1,7 @@
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { Command, JobId, World } from '#domain';
 import type { Session } from '#session';
+import { useRetainedState } from '#ui';
 import { getRejectionMessage } from '../../shared/reason-text.ts';
 import { findLatestJobId, getJobProgress } from '../model/job-progress.ts';
 import type { NodeProgress } from './progress-page.tsx';
@@ -26,7 +27,7 @@ export function useAddNodeJobs(
   nodes: readonly string[],
   commandFor: (node: string) => Command,
 ): NodeJobsProgress {
-  const [started, setStarted] = useState<readonly StartedJob[]>([]);
+  const [started, setStarted] = useRetainedState<readonly StartedJob[]>('nodeJobs.started', []);
   // React can run an effect twice, so count the submitted commands to avoid duplicates.
   const sent = useRef(0);
   const parts = nodes.map((node): NodeProgress => {
@@ -44,7 +45,7 @@ export function useAddNodeJobs(
     const jobId = result.ok ? findLatestJobId(session.frame().world, 'addNode', next) : null;
     const problem = result.ok ? null : getRejectionMessage(result);
     setStarted((before) => [...before, { node: next, jobId, problem }]);
-  }, [isActive, isIdle, next, started.length, session]);
+  }, [isActive, isIdle, next, started.length, session, setStarted]);
   const isOver = started.length === nodes.length && parts.every(isNodeFinished);
   const hasFailed = parts.some((part) => part.problem !== null || part.progress?.state === 'failed');
   return { parts, isOver, hasFailed };

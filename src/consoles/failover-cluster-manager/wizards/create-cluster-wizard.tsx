@@ -1,8 +1,8 @@
 // The two wizards that make servers into nodes.
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findLatestValidation, listClusterNodes } from '#domain/selectors';
-import { CheckBox, RadioGroup } from '#ui';
+import { CheckBox, RadioGroup, useRetainedState } from '#ui';
 import type { ManagerDialogProps } from '../dialog-props.ts';
 import type { DialogRequest } from '../model/dialog-request.ts';
 import type { Task } from '../model/task.ts';
@@ -17,7 +17,7 @@ function useValidationWarning(
   next: Extract<DialogRequest, { kind: 'create' | 'addNode' }>,
 ): InputPage {
   const { t } = useTranslation('consoles-failover');
-  const [answer, setAnswer] = useState<'yes' | 'no'>('yes');
+  const [answer, setAnswer] = useRetainedState<'yes' | 'no'>('createCluster.answer', 'yes');
   const nodes = [...listClusterNodes(world).map(({ name }) => name), ...next.nodes];
   const report = findLatestValidation(world);
   const hasPassed = report?.isComplete && report.outcome !== 'failed';
@@ -41,7 +41,7 @@ function useValidationWarning(
 
 function useStorageOption(): readonly [addsStorage: boolean, checkBox: ReactNode] {
   const { t } = useTranslation('consoles-failover');
-  const [addsStorage, setAddsStorage] = useState(true);
+  const [addsStorage, setAddsStorage] = useRetainedState('createCluster.addsStorage', true);
   return [
     addsStorage,
     <CheckBox key="storage" isChecked={addsStorage} onChange={setAddsStorage}>

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Resources } from '#i18n';
-import { Button, ProgressBar, Wizard, WizardError, type WizardPage } from '#ui';
+import { Button, ProgressBar, useRetainedState, Wizard, WizardError, type WizardPage } from '#ui';
 import { getJobProgress } from '../../cluster-administrator/model/job-progress.ts';
 import { type LabelValuePairs, PropertyList } from '../../shared/property-list.tsx';
 import type { ManagerDialogProps } from '../dialog-props.ts';
@@ -36,12 +36,12 @@ interface TaskWizardProps extends ManagerDialogProps {
 export function TaskWizard(props: TaskWizardProps): ReactNode {
   const { id, world, commands, task, activity, onClose, onFinish = onClose } = props;
   const { t } = useTranslation(['consoles-failover', 'consoles-cluadmin']);
-  const [pageId, goTo] = useState(props.firstPage ?? 'before');
+  const [pageId, goTo] = useRetainedState('task.pageId', props.firstPage ?? 'before');
   /** The settings when the task started, after which the world no longer yields them. */
-  const [started, setStarted] = useState<{
+  const [started, setStarted] = useRetainedState<{
     readonly facts: LabelValuePairs;
     readonly isEmpty: boolean;
-  } | null>(null);
+  } | null>('task.started', null);
   const [isReportOpen, setReportOpen] = useState(false);
   const own = started === null || started.isEmpty ? null : activity;
   const progress = getJobProgress(world, own?.job ?? null);

@@ -58,8 +58,8 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await treeRow('Mailboxes').click();
   await driver.press('Exchange Tasks...');
   await driver.next('Available Tasks');
-  await driver.fill('Number of mailboxes', '120');
-  await page.keyboard.press('Tab');
+  await page.getByRole('row', { name: 'Sales (120)' }).click();
+  await check('move, mailboxes');
   await driver.next(/^Move Mailbox/);
   await driver.choose('Mailbox store', 'Second Storage Group / Sales');
   await check('move, target');

@@ -2,7 +2,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { findEvsByName } from '#domain/selectors';
 import { initI18n, loadTranslations, t } from '#i18n';
+import { addDelay, hours } from '#kernel';
 import { createSession, type Session } from '#session';
+import { listDepartments } from '../../../../src/consoles/exchange-system-manager/mailbox-list.ts';
 import {
   createManagerFormatters,
   type ManagerFormatters,
@@ -281,10 +283,12 @@ describe('dialog defaults', () => {
 });
 
 describe('Exchange Task Wizard', () => {
-  it('defaults to moving all mailboxes to the other server', () => {
+  it('moves the selected mailboxes, by default to the other server', () => {
     const session = forkBaseSession();
     const { world } = session.frame();
-    const { fields } = initialMoveWizardState(world, node, createTreeLocation('mailboxes', store('EVS1')));
+    const initial = initialMoveWizardState(world, node, createTreeLocation('mailboxes', store('EVS1')));
+    expect(initial.fields.mailboxIds).toEqual([]);
+    const fields = { ...initial.fields, mailboxIds: ['a', 'b'] };
     expect(buildMoveMailboxesCommand(fields)).toEqual({
       type: 'moveMailboxes',
       node,
@@ -292,11 +296,31 @@ describe('Exchange Task Wizard', () => {
       toServer: 'EVS2',
       toStorageGroup: 'First Storage Group',
       toStore: 'Mailbox Store (EVS2)',
-      mailboxes: 320,
+      mailboxes: 2,
       skipCorrupt: 0,
     });
     expect(listMoveTargets(world, 'EVS1', fields.place)).toEqual([]);
     expect(session.query(buildMoveMailboxesCommand(fields)).ok).toBe(true);
+  });
+
+  it.each([
+    ['sales', 120],
+    ['accounting', 35],
+  ] as const)('lists the mailboxes of %s in the store to which they have moved', (id, count) => {
+    const session = forkBaseSession();
+    const list = (server: string) => listDepartments(session.frame().world, store(server));
+    const find = (server: string) => list(server).find((one) => one.id === id)?.mailboxes ?? [];
+    const total = (server: string) => list(server).flatMap(({ mailboxes }) => mailboxes).length;
+    const selected = find('EVS1');
+    expect([selected.length, total('EVS1'), total('EVS2')]).toEqual([count, 320, 60]);
+    const place = createTreeLocation('mailboxes', store('EVS1'));
+    const { fields } = initialMoveWizardState(session.frame().world, node, place);
+    const mailboxIds = selected.map((mailbox) => mailbox.id);
+    session.submit(buildMoveMailboxesCommand({ ...fields, mailboxIds, skipsCorrupt: true, skipCorrupt: 5 }));
+    session.advanceTo(addDelay(session.frame().world.now, hours(1)));
+    expect(find('EVS1')).toEqual([]);
+    expect(find('EVS2')).toEqual(expect.arrayContaining([...selected]));
+    expect([total('EVS1'), total('EVS2')]).toEqual([320 - count, 60 + count]);
   });
 
   it('reports each error on the page where it can be corrected', () => {
@@ -309,12 +333,14 @@ describe('Exchange Task Wizard', () => {
     const at = (page: MailboxMovePageId, patch: Partial<typeof fields>) =>
       validateWizardPage(
         mailboxMoveWizardSpec,
-        { page, fields: { ...fields, ...patch } },
+        { page, fields: { ...fields, mailboxIds: ['a'], ...patch } },
         'schedule',
         session.query.bind(session),
       )?.reason ?? null;
     expect(at('task', {})).toBeNull();
-    expect(at('task', { mailboxes: 999 })).toBe('mailboxes.tooMany');
+    expect(at('task', { mailboxIds: Array.from({ length: 999 }, (_, index) => `${index}`) })).toBe(
+      'mailboxes.tooMany',
+    );
     expect(at('task', { isLater: true, beginsAt: 'noon' })).toBeNull();
     expect(at('schedule', { isLater: true, beginsAt: 'noon' })).toBe('time.invalid');
     expect(at('target', { toServer: 'EVS1', toStorageGroup: '', toStore: '' })).toBe('store.unknown');

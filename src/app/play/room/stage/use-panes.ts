@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { PortId } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
-import { useMinWidth } from '#ui';
+import { useMinWidth, useRetainedState } from '#ui';
 import type { Game } from '../../../game/game.ts';
 import { SIDE_BY_SIDE_MIN_WIDTH } from '../../rack-room/room-layout.tsx';
 import type { RoomHandle } from '../../rack-room/room-pane.tsx';
@@ -18,7 +18,7 @@ export type Panes = ReturnType<typeof usePanes>;
 /** A wide window shows the sidebar beside the racks, so widening the window closes the pager's tab. */
 function useView(game: Game) {
   const { operator, technician } = game.roles;
-  const [chosen, setView] = useState<PlayScreenPaneId>(() =>
+  const [chosen, setView] = useRetainedState<PlayScreenPaneId>('panes.chosen', () =>
     operator || technician || !isCompactScreen() ? 'room' : 'pager',
   );
   const fallback = hasView(game, 'room') ? 'room' : 'kvm';
@@ -28,7 +28,7 @@ function useView(game: Game) {
     const leave = () => !isCompactScreen() && setView('room');
     addEventListener('resize', leave);
     return () => removeEventListener('resize', leave);
-  }, [view]);
+  }, [view, setView]);
   return [view, setView] as const;
 }
 
@@ -39,7 +39,9 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   const { session, roles } = game;
   const [view, setView] = useView(game);
   // Store the ID because Windows Setup can rename the server while its screen is open.
-  const [node, setNode] = useState<ScreenId | null>(() => (view === 'kvm' ? findFirstNode(game) : null));
+  const [node, setNode] = useRetainedState<ScreenId | null>('panes.node', () =>
+    view === 'kvm' ? findFirstNode(game) : null,
+  );
   const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>(
     roles.technician ? 'loading' : 'ready',
   );
