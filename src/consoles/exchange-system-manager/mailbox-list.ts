@@ -4,6 +4,7 @@ import {
   findStoreByName,
   listExchangeVirtualServers,
   listJobsByKind,
+  storesOf,
 } from '#domain/selectors';
 import type { TreeLocation } from './tree-location.ts';
 
@@ -44,13 +45,30 @@ function countMailboxes(world: World, { server, storageGroup, store }: StoreRef)
   return (evs && findStoreByName(evs, storageGroup, store)?.store.mailboxes) ?? 0;
 }
 
-/** Invents the mailboxes that a store had before any move. The sales department is on the first server. */
-function createMailboxes(world: World, store: StoreRef, count: number): readonly ListedMailbox[] {
-  const key = toKey(store);
-  const hasSales = listExchangeVirtualServers(world)[0]?.name === store.server;
-  const shares = departmentIds
-    .filter((id) => hasSales || id !== 'sales')
-    .flatMap((id) => Array<DepartmentId>(DEPARTMENT_SIZES[id]).fill(id));
+/** Sales uses the first server's default store, and has it to itself if other stores there have mailboxes. */
+function listInitialDepartments(
+  world: World,
+  { server, store }: StoreRef,
+  countInitial: (store: StoreRef) => number,
+): readonly DepartmentId[] {
+  const [evs] = listExchangeVirtualServers(world);
+  if (evs?.name !== server || store !== `Mailbox Store (${server})`)
+    return departmentIds.filter((id) => id !== 'sales');
+  const hasOtherStores = storesOf(evs).some(
+    (other) =>
+      other.store.name !== store &&
+      countInitial({ server, storageGroup: other.group.name, store: other.store.name }) > 0,
+  );
+  return hasOtherStores ? ['sales'] : departmentIds;
+}
+
+/** Invents the mailboxes that a store had before any move. */
+function createMailboxes(
+  key: string,
+  departments: readonly DepartmentId[],
+  count: number,
+): readonly ListedMailbox[] {
+  const shares = departments.flatMap((id) => Array<DepartmentId>(DEPARTMENT_SIZES[id]).fill(id));
   const offset = [...key].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 9973, 0);
   // The two lengths have no common factor, so a name recurs only after all combinations are used.
   const combinations = FIRST_NAMES.length * LAST_NAMES.length;
@@ -85,14 +103,17 @@ export function listDepartments(world: World, store: StoreRef): readonly Departm
     target: { server: payload.toServer, storageGroup: payload.toStorageGroup, store: payload.toStore },
   }));
   const byStore = new Map<string, readonly ListedMailbox[]>();
-  const getMailboxes = (ref: StoreRef): readonly ListedMailbox[] => {
+  const countInitial = (ref: StoreRef): number => {
     const movedAt = (end: StoreRef, moved: number) => (toKey(end) === toKey(ref) ? moved : 0);
-    const initialCount = moves.reduce(
-      (count, move) => count + movedAt(move, move.moved) - movedAt(move.target, move.moved),
+    const count = moves.reduce(
+      (sum, move) => sum + movedAt(move, move.moved) - movedAt(move.target, move.moved),
       countMailboxes(world, ref),
     );
-    return byStore.get(toKey(ref)) ?? createMailboxes(world, ref, Math.max(0, initialCount));
+    return Math.max(0, count);
   };
+  const getMailboxes = (ref: StoreRef): readonly ListedMailbox[] =>
+    byStore.get(toKey(ref)) ??
+    createMailboxes(toKey(ref), listInitialDepartments(world, ref, countInitial), countInitial(ref));
   for (const move of moves) {
     const source = getMailboxes(move);
     const moved = new Set(inferSelection(source, move.mailboxes).slice(0, move.moved));

@@ -303,6 +303,12 @@ describe('Exchange Task Wizard', () => {
     expect(session.query(buildMoveMailboxesCommand(fields)).ok).toBe(true);
   });
 
+  it('lists only the sales department in its store in level 45', () => {
+    const { world } = createSession({ level: getBuiltInLevel('45-corrupt-database'), seed: 1 }).frame();
+    const sizes = listDepartments(world, store('EVS1')).map(({ id, mailboxes }) => [id, mailboxes.length]);
+    expect(sizes).toEqual([['sales', 250]]);
+  });
+
   it.each([
     ['sales', 120],
     ['accounting', 35],
