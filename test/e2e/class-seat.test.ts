@@ -204,3 +204,17 @@ it('a real-time lab starts its clock after the briefing, and the server verifies
   expect(await anna.locator('.top-pause').count()).toBe(0);
   expect(await api.desks(id)).toMatchObject([{ doubt: null }]);
 });
+
+it('a lab that is assigned on your own hides its steps, and the server verifies the request for them', async () => {
+  const { anna, id } = await enterLab(await openPage(), { lab: '70-patch-with-a-drain', onYourOwn: true });
+  await anna.getByRole('dialog').getByText('Time limit:').waitFor();
+  expect(await anna.locator('body').innerHTML()).not.toContain('Update and resume one node');
+  await closeBriefing(anna);
+  await anna.getByRole('region', { name: 'Request' }).waitFor();
+  await menuButton(anna, 'help').click();
+  await anna.getByRole('menuitem', { name: 'Show the steps' }).click();
+  expect(await listAids(anna)).toEqual(['hints', 'clusterView']);
+  await anna.locator('.top-pause').click();
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
+  expect(await api.desks(id)).toMatchObject([{ doubt: null }]);
+});

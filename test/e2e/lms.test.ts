@@ -146,14 +146,17 @@ it('a plan package applies its lab options and limits the graded runs', async ()
   const plan = join(folder, 'plan.yaml');
   writeFileSync(
     plan,
-    'title: "R&D <on call>"\nactivities: [{ lab: 27-not-arrived, realTime: true, attempts: 2 }]',
+    'title: "R&D <on call>"\nactivities: [{ lab: 27-not-arrived, onYourOwn: true, attempts: 2 }]',
   );
   const lms = await startLms(plan, '--version', '2004');
   rmSync(folder, { recursive: true });
   const { page, game } = await openLms(lms);
   await game.getByRole('heading', { name: 'R&D <on call>' }).waitFor();
   await game.getByRole('table').getByRole('link').click();
+  await game.getByText('Time limit:').waitFor();
+  expect(await game.getByRole('heading', { name: 'Objectives' }).count()).toBe(0);
   await game.getByRole('button', { name: 'Enter the rack room' }).click();
+  await game.getByRole('region', { name: 'Request' }).waitFor();
   const seeds: unknown[] = [];
   for (const used of [1, 2]) {
     await game.getByText(`Attempts used: ${used} of 2`).waitFor();

@@ -296,7 +296,7 @@ describe('the total', () => {
 
 it('an extension opens a closed lab, and an exemption lifts its restrictions, for one trainee', async () => {
   const bert = await CourseTrainee.join(server.url, course.record.pin, 'Bert');
-  await course.update(CASE, { settings: { realTime: true, answerHint: false } });
+  await course.update(CASE, { settings: { realTime: true, onYourOwn: true, answerHint: false } });
   await adjust(CASE, {
     extendedUntil: Date.now() + DAY_MS,
     isRealTimeExempt: true,
@@ -305,7 +305,15 @@ it('an extension opens a closed lab, and an exemption lifts its restrictions, fo
   await course.setState(CASE, 'closed');
   expect(await outcomeOf(getSeat(bert))).toBe('403 labClosed');
   expect((await anna.progress()).activities[CASE]?.state).toBe('open');
-  expect((await getSeat()).seat.settings.options).toMatchObject({ realTime: false, answerHint: true });
+  expect((await getSeat()).seat.settings.options).toMatchObject({
+    realTime: false,
+    onYourOwn: false,
+    answerHint: true,
+  });
   await course.setState(CASE, 'open');
-  expect((await getSeat(bert)).seat.settings.options).toMatchObject({ realTime: true, answerHint: false });
+  expect((await getSeat(bert)).seat.settings.options).toMatchObject({
+    realTime: true,
+    onYourOwn: true,
+    answerHint: false,
+  });
 });

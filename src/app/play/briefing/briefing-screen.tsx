@@ -7,6 +7,7 @@ import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { isOnCallLevel } from '../../game/pager/calls.ts';
 import { findModuleOfLevel } from '../../platform/progress/course-order.ts';
 import { getLevelProgress } from '../../platform/progress/progress.ts';
+import { readLmsPackage } from '../../platform/routes/page-host.ts';
 import { hrefOf, MAX_SEED } from '../../platform/routes/route.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
 import { useServices } from '../../platform/services.ts';
@@ -31,6 +32,9 @@ interface BriefingProps {
   readonly onYourOwn?: boolean | undefined;
 }
 
+const isAssignedOnYourOwn = (levelId: string): boolean =>
+  readLmsPackage()?.outline?.labs[levelId]?.onYourOwn === true;
+
 /** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId, seed, onYourOwn }: BriefingProps) {
   const { t, i18n } = useTranslation('app');
@@ -40,7 +44,8 @@ export function BriefingScreen({ levelId, seed, onYourOwn }: BriefingProps) {
   if (level === null) return <LoadingScreen />;
   const text = getLocalizedLevelText(level, i18n.language);
   const module = findModuleOfLevel(levelId);
-  const isOwn = onYourOwn === true && canPlayOnYourOwn(getLevelActivity(level), level);
+  const isOwn =
+    (onYourOwn === true || isAssignedOnYourOwn(levelId)) && canPlayOnYourOwn(getLevelActivity(level), level);
   return (
     <div className="app-screen briefing">
       <main className="app-page briefing-page" id="main" tabIndex={-1}>
@@ -82,7 +87,10 @@ function StartForm(props: BriefingProps & { readonly level: CompiledLevel }) {
   // A newcomer's first run needs no seed.
   const offersSeed = hasSeed && (level.hasGradualPanels !== true || isFinished || linkedSeed !== undefined);
   const { wins } = getLevelProgress(useStore(services.progress), levelId);
-  const offersOwnRun = canPlayOnYourOwn(activity, level) && (onYourOwn || wins > 0 || hasDiagnosis);
+  const offersOwnRun =
+    !isAssignedOnYourOwn(levelId) &&
+    canPlayOnYourOwn(activity, level) &&
+    (onYourOwn || wins > 0 || hasDiagnosis);
   const choose = (isOn: boolean) =>
     navigate(
       { screen: 'briefing', levelId, ...(linkedSeed !== undefined && { seed: linkedSeed }), onYourOwn: isOn },
