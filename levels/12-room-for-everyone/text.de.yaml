@@ -11,7 +11,8 @@ briefing:
     Status“ als kritisch gemeldet.
   - >-
     Aufgabe: Die 120 Postfächer des Vertriebs müssen von EVS1 in einen eigenen Postfachspeicher auf EVS2
-    umziehen. Beim Ausfall eines Datenträgers dürfen dessen Datenbank und Transaktionsprotokolle nicht
+    umziehen. Beschädigte Elemente dürfen zurückbleiben.
+    Beim Ausfall eines Datenträgers dürfen dessen Datenbank und Transaktionsprotokolle nicht
     zugleich verloren gehen. Beseitigen Sie die Ursache des Fehlalarms, damit dieser keine echte Störung
     verdeckt. Schon eine Stunde nach dem Umzug kann NODE1 ausfallen. Bis dahin müssen die Arbeiten
     abgeschlossen sein, und jeder Knoten muss beide virtuellen Server ausführen können.
@@ -51,7 +52,7 @@ objectives:
         Klicken Sie unter dem Postfachspeicher von EVS1 mit der rechten Maustaste auf „Postfächer“ und wählen
         Sie „Exchange-Aufgaben“.
       - - >-
-          Wählen Sie „Exchange-Aufgaben“ > „Postfach verschieben“. Geben Sie 120 Postfächer an und wählen Sie
+          Wählen Sie „Exchange-Aufgaben“ > „Postfach verschieben“. Wählen Sie die Abteilung Vertrieb und
           als Ziel den Postfachspeicher Sales auf EVS2 aus.
         - >-
           Wählen Sie die Option zum Überspringen beschädigter Elemente. Andernfalls bleiben einige Postfächer

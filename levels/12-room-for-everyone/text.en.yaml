@@ -9,9 +9,10 @@ briefing:
     last week and has 60 mailboxes. Although EVS2 works normally, Monitoring and Status reports it as
     critical.
   - >-
-    Task: The sales department's 120 mailboxes must move from EVS1 to a store of their own on EVS2. A single
-    disk failure must not destroy both that database and its transaction logs. Resolve the false alarm so that
-    it does not hide a real problem. NODE1 might fail as early as an hour after the move. By then, your work
+    Task: The sales department's 120 mailboxes must move from EVS1 to a store of their own on EVS2.
+    Corrupted items may be left behind. A single disk failure must not destroy both that database and its
+    transaction logs. Resolve the false alarm so that it does not hide a real problem.
+    NODE1 might fail as early as an hour after the move. By then, your work
     must be complete, and either node must be able to host both virtual servers.
   - >-
     Advice: The store needs a new storage group. Disk U is empty and reserved for the logs.
@@ -42,8 +43,8 @@ objectives:
       - You can move mailboxes while both stores remain mounted.
       - Under the EVS1 mailbox store, right-click “Mailboxes” and select “Exchange Tasks”.
       - - >-
-          Select “Exchange Tasks” > “Move Mailbox”. Specify 120 mailboxes, and select the Sales store on EVS2
-          as the destination.
+          Select “Exchange Tasks” > “Move Mailbox”. Select the Sales department, and then the Sales store on
+          EVS2 as the destination.
         - >-
           Select the option to skip corrupted items. Otherwise, some mailboxes will remain on EVS1 and you
           will have to repeat the move.

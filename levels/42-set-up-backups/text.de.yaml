@@ -10,7 +10,8 @@ briefing:
     Failover.
   - >-
     Aufgabe: Alle Informationsspeicher benötigen heute eine Vollsicherung und künftig jede Nacht eine geplante
-    Vollsicherung. Der Auftrag darf sich nicht mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden.
+    Vollsicherung. Der Auftrag muss auch nach einem Failover laufen.
+    Er darf sich nicht mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden.
     Weisen Sie noch heute nach, dass sich eine zurückgespielte Kopie des Postfachspeichers in einer
     Speichergruppe für die Wiederherstellung bereitstellen lässt. Diese Gruppe darf nicht zurückbleiben. Sie
     sind zwei Tage lang für EVS1 verantwortlich. Fällt eine Datenbank aus, muss sie am ursprünglichen

@@ -6,7 +6,8 @@ briefing:
     been backed up. The transaction logs on drive L grow every day. Both nodes use the same database files, so
     failover offers no protection against a damaged database.
   - >-
-    Task: Every store needs a full backup today and a scheduled full backup every night. The job must not
+    Task: Every store needs a full backup today and a scheduled full backup every night. The job must
+    also run after a failover, and must not
     overlap online maintenance, which runs from midnight to 5:00 AM. Prove today that a restored copy of the
     mailbox store mounts in a recovery storage group, and do not leave that group behind. You are responsible
     for EVS1 for two days. If a database fails, it must return to service in its original location, and no

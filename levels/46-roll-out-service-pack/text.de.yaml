@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Aktualisieren Sie beide Knoten und EVS1 mit möglichst kurzen Unterbrechungen auf Service Pack 2.
     Vorgeschrieben sind zwei Vollsicherungen: eine, bevor Sie etwas installieren oder aktualisieren, und eine
     nach der letzten Unterbrechung von EVS1. Zur Abnahme muss der aktualisierte Cluster voll redundant sein,
-    und EVS1 muss in diesem Zustand nach geplantem Verschieben auf jedem Knoten laufen. Werden Sie fertig,
+    und EVS1 muss in diesem Zustand auf jedem Knoten einmal online gewesen sein. Werden Sie fertig,
     bevor der aktive Knoten ausfällt. Damit ist zweieinhalb Stunden nach der Aktualisierung des ersten Knotens
     zu rechnen, oder ab 10:30 Uhr, falls schon einer aktualisiert ist.
   - >-

@@ -10,8 +10,8 @@ briefing:
   - >-
     Task: Update both nodes and EVS1 to Service Pack 2, with the shortest possible interruptions. The change
     requires two full backups: one before you install or upgrade anything, and one after the last interruption
-    of EVS1. For acceptance, the updated cluster must be fully redundant, and EVS1 must run on each node in
-    that state after a planned move. Finish before the active node fails, which can happen two and a half
+    of EVS1. For acceptance, the updated cluster must be fully redundant, and EVS1 must have been online once
+    on each node in that state. Finish before the active node fails, which can happen two and a half
     hours after the first node is updated, or at 10:30 AM if one already is.
   - >-
     Advice: Check the state of both nodes first. Setup takes about 25 minutes per node and then restarts the

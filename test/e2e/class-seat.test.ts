@@ -207,7 +207,7 @@ it('a real-time lab starts its clock after the briefing, and the server verifies
 
 it('a lab that is assigned on your own hides its steps, and the server verifies the request for them', async () => {
   const { anna, id } = await enterLab(await openPage(), { lab: '70-patch-with-a-drain', onYourOwn: true });
-  await anna.getByRole('dialog').getByText('Time limit:').waitFor();
+  await anna.getByRole('dialog').getByText('The run ends after').waitFor();
   expect(await anna.locator('body').innerHTML()).not.toContain('Update and resume one node');
   await closeBriefing(anna);
   await anna.getByRole('region', { name: 'Request' }).waitFor();

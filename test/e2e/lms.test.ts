@@ -153,7 +153,7 @@ it('a plan package applies its lab options and limits the graded runs', async ()
   const { page, game } = await openLms(lms);
   await game.getByRole('heading', { name: 'R&D <on call>' }).waitFor();
   await game.getByRole('table').getByRole('link').click();
-  await game.getByText('Time limit:').waitFor();
+  await game.getByText('The run ends after').waitFor();
   expect(await game.getByRole('heading', { name: 'Objectives' }).count()).toBe(0);
   await game.getByRole('button', { name: 'Enter the rack room' }).click();
   await game.getByRole('region', { name: 'Request' }).waitFor();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CompiledLevel } from '#levels';
-import { getLevelActivity } from '#session';
+import { createSession, getLevelActivity, runScript } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
@@ -31,4 +31,13 @@ describe.each(labs)('the request of $id', (level) => {
     const tasks = level.texts[language]?.briefing.filter((one) => labels[language].task.test(one));
     expect(tasks).toEqual([expect.not.stringMatching(GUIDANCE)]);
   });
+});
+
+it('accepts a virtual server in a group of any name, because the request names only the server', () => {
+  const level = getBuiltInLevel('04-first-virtual-server');
+  const session = createSession({ level, seed: 1 });
+  const script = JSON.stringify(level.reference).replaceAll('"group":"EVS1"', '"group":"Mail"');
+  runScript(session, JSON.parse(script), level.horizonMs);
+  expect(Object.values(session.frame().world.entities.group).map(({ name }) => name)).not.toContain('EVS1');
+  expect(session.report().medal).toBe('gold');
 });

@@ -49,9 +49,10 @@ const toNodeNames = (world: World, ids: readonly NodeId[]): readonly string[] =>
 const findDisk = (world: World, resource: Resource | undefined) =>
   world.entities.disk[resource?.parameters.disk ?? 'disk:'];
 
-/** A resource stands for its group. */
+/** A resource or a virtual server stands for its group, whose own name no plan states. */
 const findGroup = (world: World, name: string): Group | undefined =>
-  findGroupByName(world, name) ?? world.entities.group[findResourceByName(world, name)?.group ?? 'grp:'];
+  findGroupByName(world, name) ??
+  world.entities.group[(findResourceByName(world, name) ?? findEvsByName(world, name))?.group ?? 'grp:'];
 
 const ofGroup =
   (read: (world: World, group: Group) => PropertyValue): PropertySpec['read'] =>
