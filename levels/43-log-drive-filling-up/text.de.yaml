@@ -11,7 +11,8 @@ briefing:
   - >-
     Aufgabe: Geben Sie mindestens die Hälfte von Laufwerk L frei. Ermitteln Sie, warum sich die Protokolle
     angesammelt haben, und stellen Sie sicher, dass die nächtliche Sicherung alle Informationsspeicher
-    schützt. Beseitigen Sie außerdem alles, was eine Wiederherstellung behindert oder die Redundanz
+    auch nach einem Failover schützt.
+    Beseitigen Sie außerdem alles, was eine Wiederherstellung behindert oder die Redundanz
     einschränkt, und beheben Sie weitere Störungen, die heute auftreten. Sie haben bis 21:00 Uhr Zeit.
   - >-
     Hinweise: Sobald Laufwerk L voll ist, hebt Exchange die Bereitstellung aller Informationsspeicher der

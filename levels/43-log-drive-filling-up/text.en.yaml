@@ -9,7 +9,8 @@ briefing:
     every night at ten. If L ever gets tight, just delete some log files. Nobody reads them anyway.”
   - >-
     Task: Free at least half of drive L. Find out why the logs have accumulated, and make sure that the
-    nightly backup protects every store. Also fix anything that would hinder a restore or reduce redundancy,
+    nightly backup protects every store, even after a failover.
+    Also fix anything that would hinder a restore or reduce redundancy,
     and handle any other failure that occurs today. Finish by 9:00 PM.
   - >-
     Advice: When drive L is full, Exchange dismounts every store in the storage group.
