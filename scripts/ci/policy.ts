@@ -89,14 +89,14 @@ export const SELECTION_POLICY: SelectionPolicy = {
       'e2e/{wizards-*,screens-{cluster,exchange,windows,administration}}',
       'e2e/*{console,backup,recovery,keyboard,exchange,evs}*',
       'e2e/{cluster-{application,log},event-viewer,load-balancing,majority-node-set,workstation}',
-      'e2e/{property-sheet,server-screen-size,keys-and-drags,one-screen,failover-cluster-manager}',
+      'e2e/{property-sheet,server-screen-size,keys-and-drags,one-screen,failover-cluster-manager,reloaded-screen}',
     ],
     'src/{rack,audio,app/play/rack-room}': ['e2e/{rack-*,office,hardware-labs,repair-by-keyboard}'],
     'src/{cluster-view,app/play/cluster-view}': ['**/*-{view,views}'],
     'src/app/{play/coach,play/room/help,game/help}': ['unit/coach/*', 'e2e/{help,*coach,first-*}'],
     'src/app/play': [
       'e2e/{screens-room,verdict,*debrief,counterfactual,inspector,failure-test,on-call,gradual-panels}',
-      'e2e/{first-*,interface-edge-cases,current-lab-wording}',
+      'e2e/{first-*,interface-edge-cases,current-lab-wording,on-your-own}',
     ],
     'src/app/classroom': [
       'unit/app/{exam-sync,course-plans,handouts}',

@@ -3,7 +3,7 @@ import { fullDisclosure } from '#cluster-view';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { hours, minutes, ms } from '#kernel';
 import { layoutOffice } from '#rack/model';
-import { createSession, explainRisks, getNextStep, listOpenRisks, returnTo } from '#session';
+import { createSession, explainRisks, getNextStep, listOpenRisks, returnTo, runScript } from '#session';
 import { findOutdatedMessages } from '../../../src/app/game/pager/outdated-messages.ts';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
 import { buildOfficeView, describeOffice, listDesks } from '../../../src/app/play/office/office-view.ts';
@@ -159,4 +159,12 @@ it('names the action that has blocked the solution, and finds none after its und
   expect(to.undone).toMatchObject([{ command: { type: 'createFailoverCluster', noStorage: true } }]);
   returnTo(session, to);
   expect(getNextStep(session).step.kind).toBe('act');
+});
+
+it('no longer says that the crossover network is down once the other node has rejoined (S2)', () => {
+  const { session, world } = start('53-create-the-cluster');
+  runScript(session, session.level.reference, session.level.horizonMs);
+  const messages = listPagerMessages(world(), translate);
+  const down = messages.filter(({ event }) => event.type === 'network.down');
+  expect(down.map((one) => findOutdatedMessages(messages, world()).has(one))).toEqual([true]);
 });

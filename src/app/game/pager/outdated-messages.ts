@@ -6,7 +6,14 @@ import {
   listYearIncidents,
   type World,
 } from '#domain';
-import { findPart, getPartState, rows, toDisplayedRisks } from '#domain/selectors';
+import {
+  findNetworkByName,
+  findPart,
+  getPartState,
+  networkState,
+  rows,
+  toDisplayedRisks,
+} from '#domain/selectors';
 import { listOppositeEvents } from '#session';
 import type { PagerMessage } from './pager-messages.ts';
 
@@ -91,6 +98,11 @@ const getNetwork = ({ event: { type, data } }: PagerMessage): string | undefined
     ? data.network
     : undefined;
 
+function isNetworkUp(world: World, name: string): boolean {
+  const network = findNetworkByName(world, name);
+  return network !== undefined && networkState(world, network.id) === 'Up';
+}
+
 const getLastEvent = ({ event, repeats }: PagerMessage): DomainEvent => repeats?.lastEvent ?? event;
 
 /** Returns the messages whose statement no longer holds (S2). */
@@ -105,6 +117,8 @@ export function findOutdatedMessages(
     const event = getLastEvent(message);
     const { type, subject, id } = event;
     const network = getNetwork(message);
+    // A node that rejoins logs nothing about its interfaces, so no later message may say that the network is back.
+    if (event.type === 'network.down' && isNetworkUp(world, event.data.network)) return true;
     if (network !== undefined)
       return messages.some((other) => getNetwork(other) === network && getLastEvent(other).id > id);
     return (
