@@ -166,5 +166,5 @@ it('no longer says that the crossover network is down once the other node has re
   runScript(session, session.level.reference, session.level.horizonMs);
   const messages = listPagerMessages(world(), translate);
   const down = messages.filter(({ event }) => event.type === 'network.down');
-  expect(down.map((one) => findOutdatedMessages(messages, world()).has(one))).toEqual([true]);
+  expect(down.map((one) => findOutdatedMessages(messages, world()).has(one))).toEqual([true, true]);
 });
