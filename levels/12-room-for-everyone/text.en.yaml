@@ -12,7 +12,7 @@ briefing:
     Task: The sales department's 120 mailboxes must move from EVS1 to a store of their own on EVS2.
     Corrupted items may be left behind. A single disk failure must not destroy both that database and its
     transaction logs. Resolve the false alarm so that it does not hide a real problem.
-    NODE1 might fail as early as an hour after the move. By then, your work
+    NODE1 might fail as early as an hour after the move ends. By then, your work
     must be complete, and either node must be able to host both virtual servers.
   - >-
     Advice: The store needs a new storage group. Disk U is empty and reserved for the logs.

@@ -13,7 +13,7 @@ briefing:
     nach der letzten Unterbrechung von EVS1. Zur Abnahme muss der aktualisierte Cluster voll redundant sein,
     und EVS1 muss in diesem Zustand auf jedem Knoten einmal online gewesen sein. Werden Sie fertig,
     bevor der aktive Knoten ausfällt. Damit ist zweieinhalb Stunden nach der Aktualisierung des ersten Knotens
-    zu rechnen, oder ab 10:30 Uhr, falls schon einer aktualisiert ist.
+    zu rechnen, frühestens um 10:30 Uhr.
   - >-
     Hinweise: Prüfen Sie zuerst den Zustand beider Knoten. Setup dauert pro Knoten etwa 25 Minuten und startet
     den Knoten anschließend neu. Es aktualisiert EVS1 nicht, und EVS1 startet nur auf einem Knoten mit

@@ -12,7 +12,7 @@ briefing:
     requires two full backups: one before you install or upgrade anything, and one after the last interruption
     of EVS1. For acceptance, the updated cluster must be fully redundant, and EVS1 must have been online once
     on each node in that state. Finish before the active node fails, which can happen two and a half
-    hours after the first node is updated, or at 10:30 AM if one already is.
+    hours after the first node is updated, and at 10:30 AM at the earliest.
   - >-
     Advice: Check the state of both nodes first. Setup takes about 25 minutes per node and then restarts the
     node. It does not upgrade EVS1, which starts only on a node with the same version. EVS1 therefore cannot

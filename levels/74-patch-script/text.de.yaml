@@ -29,7 +29,7 @@ information:
   - label: Cluster
     value: FILECLUS
   - label: Updatepaket
-    value: C:\Updates\KB5099001.cab
+    value: C:\Updates\KB5099001.cab (DISM) oder .msu (wusa)
 objectives:
   first:
     title: Einen Knoten aktualisieren und fortsetzen

@@ -24,7 +24,7 @@ information:
   - label: Cluster
     value: FILECLUS
   - label: Update package
-    value: C:\Updates\KB5099001.cab
+    value: C:\Updates\KB5099001.cab (DISM) or .msu (wusa)
 objectives:
   first:
     title: Update and resume one node

@@ -37,7 +37,7 @@ it('a debrief offers the lab again without its steps, which stay hidden until th
   expect(await listShownTitles(page)).toEqual([]);
   expect(await findScreenProblems(page, 'briefing on your own')).toEqual([]);
   await button(page, 'Enter the rack room').click();
-  await page.getByRole('region', { name: 'Request' }).waitFor();
+  await page.getByRole('region', { name: 'Request' }).getByText(/drain/i).first().waitFor();
   expect(await findScreenProblems(page, 'room on your own')).toEqual([]);
   expect((await listScreenContents(page)).controls.length).toBeLessThanOrEqual(18);
   await waitForPendingWrites(page);

@@ -1,5 +1,7 @@
 import { useCallback, useEffect, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
+import { describeConstraint } from '#content';
+import { translate } from '#i18n';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { findFocus, getHintRequests, isActionable, revealHints } from '../../game/help/hint-requests.ts';
@@ -49,6 +51,13 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
               <CodeText text={paragraph} />
             </p>
           ))}
+          {session.level.setup.constraints
+            ?.map((one) => describeConstraint(one, translate))
+            .map((rule) => (
+              <p key={rule} lang={i18n.language}>
+                {rule}
+              </p>
+            ))}
           <TimeLimit level={session.level} />
         </Card>
       )}
