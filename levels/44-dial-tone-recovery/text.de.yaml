@@ -11,7 +11,9 @@ briefing:
     empfangen.“
   - >-
     Aufgabe: Die Benutzer müssen so schnell wie möglich wieder senden und empfangen können, notfalls mit
-    leerem Postfach. Laut Betriebsrichtlinie ist die Sicherung in eine Speichergruppe für die
+    leerem Postfach. Auch die Zeit ohne alte E-Mails zählt als Ausfall und darf nicht durch stundenlanges
+    Zusammenführen verlängert werden.
+    Laut Betriebsrichtlinie ist die Sicherung in eine Speichergruppe für die
     Wiederherstellung zurückzuspielen und dort bereitzustellen. Bis Mitternacht muss jedes Postfach alle
     E-Mails enthalten, auch die, die während der Arbeiten eintreffen. Die Speichergruppe für die
     Wiederherstellung darf nicht zurückbleiben, und vom Endzustand muss eine vollständige Sicherung vorliegen.

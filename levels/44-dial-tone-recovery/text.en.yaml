@@ -9,7 +9,8 @@ briefing:
     restore takes more than two and a half hours. The managing director says: “The old messages can wait. We
     need to send and receive now.”
   - >-
-    Task: Users must be able to send and receive as soon as possible, even with empty mailboxes. Company
+    Task: Users must be able to send and receive as soon as possible, even with empty mailboxes. Time
+    without their old email also counts as downtime, so it must not wait for a merge of many hours. Company
     policy requires you to restore and mount the backup in a recovery storage group. By midnight, every
     mailbox must contain all of its email, including messages that arrive during the recovery. Leave no
     recovery storage group behind, and hand over a full backup of the final state.

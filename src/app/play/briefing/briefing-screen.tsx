@@ -134,7 +134,14 @@ function StartForm(props: BriefingProps & { readonly level: CompiledLevel }) {
               </p>
             </details>
           )}
-          {offersOwnRun && <OwnRunChoice isOn={onYourOwn} isShift={isOnCallLevel(level)} onChange={choose} />}
+          {offersOwnRun && (
+            <OwnRunChoice
+              isCase={hasDiagnosis}
+              isOn={onYourOwn}
+              isShift={isOnCallLevel(level)}
+              onChange={choose}
+            />
+          )}
           {isFinished && (
             <LinkButton className="briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
               {t('course.lastDebrief')}

@@ -5,6 +5,7 @@ import { CheckboxField } from '../../shell/controls/choice.tsx';
 /** The check box that lets the trainee do a level on their own. */
 export function OwnRunChoice(props: {
   readonly isOn: boolean;
+  readonly isCase: boolean;
   readonly isShift: boolean;
   readonly onChange: (isOn: boolean) => void;
 }) {
@@ -21,7 +22,7 @@ export function OwnRunChoice(props: {
         {t('own.label')}
       </CheckboxField>
       <p id={hintId} className="briefing-hint">
-        {t('own.hint')} {props.isShift && t('own.shiftHint')}
+        {t('own.hint')} {props.isCase && t('own.caseHint')} {props.isShift && t('own.shiftHint')}
       </p>
     </>
   );

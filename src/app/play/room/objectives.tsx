@@ -58,6 +58,7 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
                 {rule}
               </p>
             ))}
+          {world.goal.incident && <p lang={i18n.language}>{t('incident:own.caseHint')}</p>}
           <TimeLimit level={session.level} />
         </Card>
       )}
