@@ -226,6 +226,7 @@ cases:
       - &mountedInFolder { within: { time: 5m, expect: { store: { evs: EVS1, store: New }, mounted: true } } }
       - disks: { do: unmount, node: A, disk: 3 }
       - expect: { store: { evs: EVS1, store: New }, mounted: false }
+      - refused: { step: *mountInFolder, code: store.pathLost }
       - disks: { do: mount, node: A, disk: 3, folder: 'E:\Data' }
       - *mountInFolder
       - *mountedInFolder

@@ -17,6 +17,12 @@ const listStorePaths = ({ group, store }: StoreWithStorageGroup): readonly strin
   group.systemPath,
 ];
 
+/** Lists the paths of all stores that currently lead to the disk. */
+export const listStorePathsOnDisk = (world: World, disk: DiskId): readonly string[] =>
+  rows(world, 'evs')
+    .flatMap((evs) => storesOf(evs).flatMap(listStorePaths))
+    .filter((path) => findDiskContainingPath(world, path)?.id === disk);
+
 /** Finds a mounted store that has database, log or system files on the disk. */
 export function findStoreMountedOnDisk(world: World, disk: DiskId): MessageStore | undefined {
   return rows(world, 'evs')
@@ -37,6 +43,9 @@ export function findUnresolvedStorePath(
   const isUnavailable = (path: string): boolean => {
     const disk = findDiskContainingPath(world, path);
     if (disk === undefined || findVolumeLock(world, disk.id) !== undefined) return true;
+    // Without its mount point, a path leads to an empty folder on the host volume.
+    if (rows(world, 'disk').some(({ id, volume }) => id !== disk.id && volume?.strandedPaths?.includes(path)))
+      return true;
     const resource = findDiskResource(world, disk.id);
     return resource !== undefined && resourceState(world, resource.id) !== 'Online';
   };
@@ -48,19 +57,18 @@ function dismountUnresolved(
   tx: Tx,
   evs: ExchangeVirtualServer,
   placed: readonly StoreWithStorageGroup[],
-  findLostPath = ({ group, store }: StoreWithStorageGroup) => findUnresolvedStorePath(tx.world, group, store),
 ): void {
-  const lost = placed.filter((one) => findLostPath(one) !== null);
+  const lost = placed.filter(({ group, store }) => findUnresolvedStorePath(tx.world, group, store) !== null);
   const [first] = lost;
   if (first === undefined) return;
-  const path = findLostPath(first) ?? '';
+  const path = findUnresolvedStorePath(tx.world, first.group, first.store) ?? '';
   const stores = lost.map(({ store }) => store);
   for (const store of stores) signalStore(tx, store, { type: 'DISMOUNT' });
   tx.emit('store.pathLost', evs.id, { server: evs.name, path, stores: stores.length }, 'error');
 }
 
 /**
- * Dismounts stores whose volume is locked or has lost its drive letter. A running database
+ * Dismounts stores whose volume is locked or has lost its drive letter or mount point. A running database
  * detects this no later than when it creates its next log file [GK]. The files remain intact, so an
  * administrator can restore the path and mount the stores again.
  */
@@ -68,18 +76,6 @@ export function dismountStoresWithMissingPaths(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {
     const mounted = storesOf(evs).filter((placed) => getDismountReason(tx.world, evs, placed) === null);
     dismountUnresolved(tx, evs, mounted);
-  }
-}
-
-/**
- * Dismounts stores that have files below a mount point that was removed. Their paths now resolve to the empty
- * folder on the host volume, so `dismountStoresWithMissingPaths` does not detect them.
- */
-export function dismountStoresInFolder(tx: Tx, folder: string): void {
-  const isInFolder = (path: string) => `${path.toLowerCase()}\\`.startsWith(`${folder.toLowerCase()}\\`);
-  for (const evs of rows(tx.world, 'evs')) {
-    const mounted = storesOf(evs).filter((placed) => getDismountReason(tx.world, evs, placed) === null);
-    dismountUnresolved(tx, evs, mounted, (placed) => listStorePaths(placed).find(isInFolder) ?? null);
   }
 }
 

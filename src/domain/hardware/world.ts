@@ -228,6 +228,8 @@ export interface Volume {
   readonly letter: string;
   /** The folder in which the volume is mounted, if any. */
   readonly mountedAt?: MountPoint;
+  /** The store paths that led to this volume until its mount point was removed. Their files are still on it. */
+  readonly strandedPaths?: readonly string[];
   /** Set while the volume's dirty bit is set: the time that `chkdsk` needs to check it (H-1, H-5). */
   readonly dirtyCheckMs?: number;
   /** The offset of a partition that was aligned with `diskpart` (H-141). */

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { dismountStoresInFolder } from '../../exchange/store-paths.ts';
+import { dismountStoresWithMissingPaths, listStorePathsOnDisk } from '../../exchange/store-paths.ts';
 import { checkDiskManageable, getDiskByNumber } from '../../windows/commands/disk-support.ts';
 import { mountPath } from '../../windows/volumes.ts';
 
@@ -27,8 +27,9 @@ export const removeMountPoint: CommandSpec<RemoveMountPoint> = {
     const disk = getDiskByNumber(tx.world, number);
     const path = mountPath(tx.world, disk);
     const { mountedAt: _mountedAt, ...volume } = assertDefined(disk.volume ?? undefined);
-    tx.patch('disk', disk.id, { volume });
+    const strandedPaths = [...(volume.strandedPaths ?? []), ...listStorePathsOnDisk(tx.world, disk.id)];
+    tx.patch('disk', disk.id, { volume: { ...volume, ...(strandedPaths.length > 0 && { strandedPaths }) } });
     tx.emit('volume.unmounted', disk.id, { disk: number, path });
-    dismountStoresInFolder(tx, path);
+    dismountStoresWithMissingPaths(tx);
   },
 };
