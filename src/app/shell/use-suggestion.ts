@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
+import { canResume } from '../platform/progress/core-course.ts';
 import { parseReviewSchedule } from '../platform/progress/review-schedule.ts';
-import { type Suggestion, suggestNext } from '../platform/progress/suggestion.ts';
+import type { Suggestion } from '../platform/progress/suggestion.ts';
 import { courseRoute, LIBRARY_ID } from '../platform/routes/course-routes.ts';
 import { readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
@@ -21,6 +22,10 @@ interface SuggestionLink {
   readonly onOpen?: () => void;
 }
 
+/** Choosing a review needs the index of all questions, which the first page and a SCORM package do without. */
+const loadChooser = async () =>
+  readLmsPackage() === null ? await import('../platform/progress/suggestion.ts').catch(() => null) : null;
+
 /**
  * Returns the game's suggestion, and the one that leads on along the route. They differ while a review is due or a
  * run is unfinished. A SCORM package only follows its own order.
@@ -30,6 +35,7 @@ export function useSuggestion(): { readonly today: SuggestionLink; readonly onRo
   const services = useServices();
   const progress = useStore(services.progress);
   const stored = useResolvedValue(() => services.storage.read('practice').catch(() => null), 'practice');
+  const chooser = useResolvedValue(loadChooser, 'chooser');
   const latest = useLatestRuns()?.[0];
   const { route, next } = useRoutePosition();
   const [textsOf, titleOf, actionFor] = [useLevelTitleLookup(), useStepTitle(), useStepAction()];
@@ -62,5 +68,8 @@ export function useSuggestion(): { readonly today: SuggestionLink; readonly onRo
   if (readLmsPackage() !== null) return { today: onRoute, onRoute };
   const runningLevelId = latest?.outcome === 'running' ? latest.levelId : undefined;
   const schedule = parseReviewSchedule(stored);
-  return { today: describe(suggestNext({ progress, schedule, runningLevelId }, new Date())), onRoute };
+  const today = chooser?.suggestNext({ progress, schedule, runningLevelId }, new Date());
+  if (today !== undefined) return { today: describe(today), onRoute };
+  const isResumed = canResume(progress, runningLevelId);
+  return { today: isResumed ? describe({ kind: 'resume', levelId: runningLevelId }) : onRoute, onRoute };
 }

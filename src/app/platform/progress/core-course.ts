@@ -70,3 +70,7 @@ export function hasSkippedLab(progress: Progress, levelId: string): boolean {
     ? hasMovedPast(atCorePosition(progress), levelId, coreSteps)
     : hasMovedPast(progress, levelId);
 }
+
+/** Whether there is an unfinished run that the trainee has not moved past. */
+export const canResume = (progress: Progress, levelId: string | undefined): levelId is string =>
+  levelId !== undefined && !hasSkippedLab(progress, levelId);

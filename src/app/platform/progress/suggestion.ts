@@ -1,7 +1,7 @@
 import { questionIndex } from 'virtual:items';
 import { practicePagesByModule } from 'virtual:learning-path/practice-pages';
 import { DAY_MS } from '#kernel';
-import { hasSkippedLab } from './core-course.ts';
+import { canResume } from './core-course.ts';
 import { levelsInTeachingOrder, offersMark } from './course-order.ts';
 import { findTopicOfSource } from './find-topic.ts';
 import { isCompleted, type PathStep } from './learning-path.ts';
@@ -34,8 +34,7 @@ const MAX_REPEAT_DELAY_MS = 7 * DAY_MS;
  */
 export function suggestNext(learner: Learner, now: Date): Suggestion {
   const { progress, schedule, runningLevelId } = learner;
-  if (runningLevelId !== undefined && !hasSkippedLab(progress, runningLevelId))
-    return { kind: 'resume', levelId: runningLevelId };
+  if (canResume(progress, runningLevelId)) return { kind: 'resume', levelId: runningLevelId };
   const { next } = findRoutePosition(progress);
   if (next !== null && !isStartOfDay(schedule, now)) return { kind: 'step', step: next };
   const ids = listDueQuestions(learner, now);
