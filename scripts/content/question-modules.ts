@@ -25,8 +25,8 @@ export function compileQuestionModules(): Modules {
     'virtual:question-bank': exportJson('stock', bank),
     // A page that needs only the objectives must not load the answer keys, which a class server can withhold.
     'virtual:items': `export { stock } from 'virtual:question-bank';
-      ${exportJson('objectivesByLevel', readObjectivesByLevel())}
-      ${exportJson('questionIndex', questionIndex)}`,
+      ${exportJson('objectivesByLevel', readObjectivesByLevel())}`,
+    'virtual:question-index': exportJson('questionIndex', questionIndex),
     'virtual:retired-items': exportJson('retired', retired),
     'virtual:parallel-forms': exportJson('forms', readParallelForms()),
     'virtual:rooms': exportJson('rooms', simulations),

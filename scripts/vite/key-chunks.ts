@@ -3,7 +3,7 @@ import { getKeyFilePrefix, type KeySet } from '../../src/exam/hosted/answer-keys
 
 /** The modules that contain answer keys. The first group of each pattern names the chunk. */
 const KEY_MODULES: readonly (readonly [pattern: RegExp, set: KeySet])[] = [
-  [/^\0virtual:(question-bank|retired-items|rooms)$/, 'bank'],
+  [/^\0virtual:(question-bank|question-index|retired-items|rooms)$/, 'bank'],
   [/^\0virtual:performance-tasks\/(.+)$/, 'bank'],
   // This file lists incorrect answers.
   [/\/questions\/review\/(contrasts)\.json$/, 'bank'],

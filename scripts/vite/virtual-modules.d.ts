@@ -98,7 +98,10 @@ declare module 'virtual:items' {
 
   /** The exam objectives that each built-in level covers, by level ID. */
   export const objectivesByLevel: Readonly<Record<string, readonly string[]>>;
+}
 
+/** A question's ID can give its answer away, so a class server withholds this with the keys. */
+declare module 'virtual:question-index' {
   /** The questions that have a handbook page, without their texts, facts and answer keys. Case studies come last. */
   export const questionIndex: readonly {
     readonly id: string;

@@ -22,9 +22,11 @@ interface SuggestionLink {
   readonly onOpen?: () => void;
 }
 
-/** Choosing a review needs the index of all questions, which the first page and a SCORM package do without. */
-const loadChooser = async () =>
-  readLmsPackage() === null ? await import('../platform/progress/suggestion.ts').catch(() => null) : null;
+/** Reviews need the question index. A class server withholds it during an exam, and a package may lack it. */
+const loadChooser = async (hasStarted: boolean) =>
+  hasStarted && readLmsPackage() === null
+    ? await import('../platform/progress/suggestion.ts').catch(() => null)
+    : null;
 
 /**
  * Returns the game's suggestion, and the one that leads on along the route. They differ while a review is due or a
@@ -35,7 +37,8 @@ export function useSuggestion(): { readonly today: SuggestionLink; readonly onRo
   const services = useServices();
   const progress = useStore(services.progress);
   const stored = useResolvedValue(() => services.storage.read('practice').catch(() => null), 'practice');
-  const chooser = useResolvedValue(loadChooser, 'chooser');
+  const hasStarted = Object.keys(progress.levels).length > 0 || progress.steps !== undefined;
+  const chooser = useResolvedValue(() => loadChooser(hasStarted), String(hasStarted));
   const latest = useLatestRuns()?.[0];
   const { route, next } = useRoutePosition();
   const [textsOf, titleOf, actionFor] = [useLevelTitleLookup(), useStepTitle(), useStepAction()];

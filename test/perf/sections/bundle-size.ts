@@ -7,7 +7,7 @@ import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
 
 const COURSE_LIMIT_KB = 200;
-const ROOM_LIMIT_KB = 1375;
+const ROOM_LIMIT_KB = 1425;
 
 /** Measures the gzipped size of the scripts that the browser actually requests, so no chunk can be missed. */
 export const bundleSizeBenchmark: BenchSection = {

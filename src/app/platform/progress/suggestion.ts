@@ -1,5 +1,5 @@
-import { questionIndex } from 'virtual:items';
 import { practicePagesByModule } from 'virtual:learning-path/practice-pages';
+import { questionIndex } from 'virtual:question-index';
 import { DAY_MS } from '#kernel';
 import { canResume } from './core-course.ts';
 import { levelsInTeachingOrder, offersMark } from './course-order.ts';
