@@ -38,7 +38,14 @@ activities:
     minutes: 25
     weight: 0
   - { lab: 41-a-helping-hand, minutes: 25, optional: true, weight: 0 }
-  - { lab: 47-failover-test, breakBefore: 60, start: "13:15", minutes: 30, onYourOwn: true, answerHint: false }
+  - {
+      lab: 47-failover-test,
+      breakBefore: 60,
+      start: "13:15",
+      minutes: 30,
+      onYourOwn: true,
+      answerHint: false,
+    }
   - { lab: 43-log-drive-filling-up, start: "13:45", minutes: 35, onYourOwn: true, answerHint: false }
   - { lab: 31-half-the-house, minutes: 25, optional: true, weight: 0 }
   - lab: 45-corrupt-database
