@@ -383,7 +383,7 @@ const generalRules = [
     {
       couldNotResolve: true,
       pathNot:
-        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/practice-pages|levels|level-files|parallel-forms|performance-tasks|question-bank|rooms)$',
+        '^virtual:(?:course-summaries|facts|items|retired-items|learning-path|learning-path/practice-pages|levels|level-files|parallel-forms|performance-tasks|question-bank|question-index|rooms)$',
     },
   ),
 ];

@@ -1,11 +1,23 @@
 // What the game keeps and shows for a run on the trainee's own, besides its log. See ADR 0050.
 import { countAllAffectedUsers } from '#domain/selectors';
 import { isRecord } from '#kernel';
-import { areStepsHidden, type ObjectiveView, type Pacer, type Session } from '#session';
+import {
+  areStepsHidden,
+  type ObjectiveTracker,
+  type ObjectiveView,
+  type Pacer,
+  type Session,
+} from '#session';
 import { type LevelProgress, parseOwnResult } from '../platform/progress/progress.ts';
 import { createStore, type ReadableStore, type Store } from '../platform/store/external-store.ts';
 import type { Effort } from '../platform/store/runs.ts';
-import type { Game } from './game.ts';
+import type { ModeId } from './modes.ts';
+
+interface OpenRun {
+  readonly mode: ModeId;
+  readonly session: Session;
+  readonly director: ObjectiveTracker;
+}
 
 const stores = new WeakMap<Session, Store<Effort | null>>();
 
@@ -34,10 +46,10 @@ export const createEffort = ({ ownBest, bestLostUserMs }: LevelProgress): Effort
 });
 
 /** An instructor who watches a desk sees every step. */
-export const hidesSteps = ({ mode, session }: Pick<Game, 'mode' | 'session'>): boolean =>
+export const hidesSteps = ({ mode, session }: OpenRun): boolean =>
   mode !== 'watch' && areStepsHidden(session.frame().world);
 
-export const listShownObjectives = (game: Game): readonly ObjectiveView[] =>
+export const listShownObjectives = (game: OpenRun): readonly ObjectiveView[] =>
   game.director.objectives().filter(({ state }) => state === 'met' || !hidesSteps(game));
 
 /** Records the first time that the trainee stops a running clock while users are affected. Returns a function that stops. */

@@ -1,6 +1,7 @@
 import type { DesignScores, Medal, ScoreReport } from '#domain';
 import { isRecord } from '#kernel';
 import type { TimedResult } from '#session';
+import type { OwnResult } from '../store/runs.ts';
 
 /** The trainee's best result and run counts for one level. */
 export interface LevelProgress {
@@ -21,12 +22,6 @@ export interface LevelProgress {
   readonly ownBest?: OwnResult;
   /** The scores of the cheapest design that earned the best medal. Present only for a completed challenge. */
   readonly bestDesign?: DesignScores;
-}
-
-/** The figures of a run on the trainee's own. `seconds` is the real time spent in the room. */
-export interface OwnResult {
-  readonly userMs: number;
-  readonly seconds: number;
 }
 
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];

@@ -1,9 +1,14 @@
 import { isRecord } from '#kernel';
-import type { OwnResult } from '../progress/progress.ts';
 import type { KeyValueStore } from './key-value-store.ts';
 
 /** The text of pinned command output, by evidence key. The run's log contains only IDs. */
 export type PinnedOutput = Readonly<Record<string, string>>;
+
+/** The figures of a run on the trainee's own. `seconds` is the real time spent in the room. */
+export interface OwnResult {
+  readonly userMs: number;
+  readonly seconds: number;
+}
 
 /** The real time that a run on the trainee's own has taken, and their best figures from before it. */
 export interface Effort {
