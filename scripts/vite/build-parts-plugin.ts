@@ -27,7 +27,7 @@ const LAZY_PATHS: readonly (readonly [path: string, owner: Owner])[] = [
   ['game/custom-levels/', 'custom-levels'],
   ['handbook/handbook-screen.tsx', 'section/handbook'],
   ['lms/load-interactions.ts', 'section/practice'],
-  ['platform/progress/suggestion.ts', 'section/practice'],
+  ['platform/progress/taught-questions.ts', 'section/practice'],
   ['sandbox/', 'section/sandbox'],
   ['study/exam/exams-screen.tsx', 'section/exams'],
   ['study/exercises/', 'section/try'],

@@ -47,6 +47,7 @@ it('a newcomer takes the placement test, gets a study plan and moves it to anoth
   await page.getByText('One question per objective proves very little').waitFor();
   await page.getByRole('region', { name: 'Up next' }).getByText('Your first failover').waitFor();
   await link(page, 'Handbook: ').first().waitFor();
+  expect(await link(page, 'Lab: ').count()).toBe(0);
   expect(await findScreenProblems(page, 'study plan')).toEqual([]);
   await page.getByRole('button', { name: /^Question 1 ·/ }).press('Enter');
   await page.locator('.study-reviewed .question').waitFor();

@@ -2,8 +2,7 @@ import { getOutcome, isEmptyWorkspace, type ObjectiveTracker, type Session } fro
 import type { RunRecord } from '../platform/store/runs.ts';
 import { requestPersistentStorage } from '../platform/store/storage-persistence.ts';
 import { beforeReloadHooks } from '../platform/updates/new-build.ts';
-import { getEffortStore } from './own-run.ts';
-import { getPinnedOutputStore } from './pinned-output.ts';
+import { getEffortStore, getPinnedOutputStore } from './run-stores.ts';
 import type { UndoHistory } from './undo-history.ts';
 
 /** The maximum time by which the save lags behind the run. */

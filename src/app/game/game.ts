@@ -22,13 +22,13 @@ import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
 import { createLesson, type Lesson } from './lesson.ts';
 import { getRunPermissions, modes, type Permissions } from './modes.ts';
-import { createEffort, getEffortStore, parseEffort, recordPause } from './own-run.ts';
+import { createEffort, parseEffort, recordPause } from './own-run.ts';
 import { createPacerHost } from './pacer-host.ts';
-import { getPinnedOutputStore } from './pinned-output.ts';
 import { recordResultOnEnd } from './record-result.ts';
 import { toRunSource } from './reported-run.ts';
 import { getRunDisclosure } from './run-disclosure.ts';
 import { openRunStorage, type RunId } from './run-storage.ts';
+import { getEffortStore, getPinnedOutputStore } from './run-stores.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
 import { wrapSession } from './wrap-session.ts';
 

@@ -9,10 +9,10 @@ import { archiveRun, type RunRecord, readCurrentRun, writeCurrentRun } from '../
 import { loadAnyLevel } from './custom-levels/load-any-level.ts';
 import type { Game } from './game.ts';
 import { modes } from './modes.ts';
-import { getEffortStore, parseEffort } from './own-run.ts';
-import { getPinnedOutputStore } from './pinned-output.ts';
+import { parseEffort } from './own-run.ts';
 import { editRun, findOpenGame, getRunActor } from './run-actor.ts';
 import type { SaveProblem } from './run-request.ts';
+import { getEffortStore, getPinnedOutputStore } from './run-stores.ts';
 
 const EVENTS_PER_STEP = 100;
 

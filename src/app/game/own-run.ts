@@ -9,7 +9,7 @@ import {
   type Session,
 } from '#session';
 import { type LevelProgress, parseOwnResult } from '../platform/progress/progress.ts';
-import { createStore, type ReadableStore, type Store } from '../platform/store/external-store.ts';
+import type { ReadableStore } from '../platform/store/external-store.ts';
 import type { Effort } from '../platform/store/runs.ts';
 import type { ModeId } from './modes.ts';
 
@@ -17,15 +17,6 @@ interface OpenRun {
   readonly mode: ModeId;
   readonly session: Session;
   readonly director: ObjectiveTracker;
-}
-
-const stores = new WeakMap<Session, Store<Effort | null>>();
-
-/** Returns the store that holds a run's effort. It is saved with the run, and is null for any other kind of run. */
-export function getEffortStore(session: Session): Store<Effort | null> {
-  const store = stores.get(session) ?? createStore<Effort | null>(null);
-  stores.set(session, store);
-  return store;
 }
 
 /** Returns a stored effort, or null if there is no valid one. */

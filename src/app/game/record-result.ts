@@ -3,7 +3,7 @@ import { addRunToProgress } from '../platform/progress/progress.ts';
 import type { AppServices } from '../platform/services.ts';
 import type { Autosaver } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
-import { getEffortStore } from './own-run.ts';
+import { getEffortStore } from './run-stores.ts';
 
 /**
  * When the run ends, adds its result to the user's progress and schedules a review. Ignores runs that have

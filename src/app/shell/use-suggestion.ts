@@ -1,7 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { canResume } from '../platform/progress/core-course.ts';
 import { parseReviewSchedule } from '../platform/progress/review-schedule.ts';
-import type { Suggestion } from '../platform/progress/suggestion.ts';
+import { type Learner, type Suggestion, suggestNext } from '../platform/progress/suggestion.ts';
 import { courseRoute, LIBRARY_ID } from '../platform/routes/course-routes.ts';
 import { readLmsPackage } from '../platform/routes/page-host.ts';
 import { hrefOf } from '../platform/routes/route.ts';
@@ -22,24 +21,47 @@ interface SuggestionLink {
   readonly onOpen?: () => void;
 }
 
-/** Reviews need the question index. A class server withholds it during an exam, and a package may lack it. */
-const loadChooser = async (hasStarted: boolean) =>
-  hasStarted && readLmsPackage() === null
-    ? await import('../platform/progress/suggestion.ts').catch(() => null)
-    : null;
+/** A new player needs no question index. A class server withholds it during an exam, and a package may lack it. */
+const loadQuestions = async (hasStarted: boolean) => ({
+  questions: hasStarted ? await import('../platform/progress/taught-questions.ts').catch(() => null) : null,
+});
+
+/** Returns what the suggestion depends on, or null while it is loading. */
+function useLearner(): Learner | null {
+  const services = useServices();
+  const progress = useStore(services.progress);
+  const schedule = useResolvedValue(
+    async () => parseReviewSchedule(await services.storage.read('practice').catch(() => null)),
+    'practice',
+  );
+  const hasStarted = Object.keys(progress.levels).length > 0 || progress.steps !== undefined;
+  const loaded = useResolvedValue(
+    () => loadQuestions(hasStarted && readLmsPackage() === null),
+    String(hasStarted),
+  );
+  const runs = useLatestRuns();
+  if (schedule === null || loaded === null || runs === null) return null;
+  const runningLevelId = runs[0]?.outcome === 'running' ? runs[0].levelId : undefined;
+  return {
+    progress,
+    schedule,
+    runningLevelId,
+    taught: loaded.questions?.listTaughtQuestions(progress) ?? [],
+  };
+}
 
 /**
  * Returns the game's suggestion, and the one that leads on along the route. They differ while a review is due or a
- * run is unfinished. A SCORM package only follows its own order.
+ * run is unfinished. A SCORM package only follows its own order. While `isLoading`, the suggestion can still change,
+ * so it must only reserve its space.
  */
-export function useSuggestion(): { readonly today: SuggestionLink; readonly onRoute: SuggestionLink } {
+export function useSuggestion(): {
+  readonly today: SuggestionLink;
+  readonly onRoute: SuggestionLink;
+  readonly isLoading: boolean;
+} {
   const { t } = useTranslation('app');
-  const services = useServices();
-  const progress = useStore(services.progress);
-  const stored = useResolvedValue(() => services.storage.read('practice').catch(() => null), 'practice');
-  const hasStarted = Object.keys(progress.levels).length > 0 || progress.steps !== undefined;
-  const chooser = useResolvedValue(() => loadChooser(hasStarted), String(hasStarted));
-  const latest = useLatestRuns()?.[0];
+  const learner = useLearner();
   const { route, next } = useRoutePosition();
   const [textsOf, titleOf, actionFor] = [useLevelTitleLookup(), useStepTitle(), useStepAction()];
   const describe = (suggestion: Suggestion): SuggestionLink => {
@@ -68,11 +90,7 @@ export function useSuggestion(): { readonly today: SuggestionLink; readonly onRo
     return { ...finished, action, href: hrefOf(courseRoute(LIBRARY_ID)) };
   };
   const onRoute = describe(next === null ? { kind: 'finished' } : { kind: 'step', step: next });
-  if (readLmsPackage() !== null) return { today: onRoute, onRoute };
-  const runningLevelId = latest?.outcome === 'running' ? latest.levelId : undefined;
-  const schedule = parseReviewSchedule(stored);
-  const today = chooser?.suggestNext({ progress, schedule, runningLevelId }, new Date());
-  if (today !== undefined) return { today: describe(today), onRoute };
-  const isResumed = canResume(progress, runningLevelId);
-  return { today: isResumed ? describe({ kind: 'resume', levelId: runningLevelId }) : onRoute, onRoute };
+  const followsRoute = learner === null || readLmsPackage() !== null;
+  const today = followsRoute ? onRoute : describe(suggestNext(learner, new Date()));
+  return { today, onRoute, isLoading: learner === null };
 }

@@ -16,7 +16,7 @@ import {
 } from '#session';
 import { startAutosave } from '../../../src/app/game/autosave.ts';
 import { listPagerMessages } from '../../../src/app/game/pager/pager-messages.ts';
-import { getPinnedOutputStore } from '../../../src/app/game/pinned-output.ts';
+import { getPinnedOutputStore } from '../../../src/app/game/run-stores.ts';
 import { createUndoHistory } from '../../../src/app/game/undo-history.ts';
 import { mergeProgress } from '../../../src/app/platform/progress/merge-progress.ts';
 import {

@@ -28,13 +28,21 @@ import {
   recordReview,
 } from '../../../src/app/platform/progress/review-schedule.ts';
 import { scheduleLevelReview } from '../../../src/app/platform/progress/schedule-level-review.ts';
-import { type Suggestion, suggestNext } from '../../../src/app/platform/progress/suggestion.ts';
+import {
+  suggestNext as choose,
+  type Learner,
+  type Suggestion,
+} from '../../../src/app/platform/progress/suggestion.ts';
+import { listTaughtQuestions } from '../../../src/app/platform/progress/taught-questions.ts';
 import { findLabForQuestion } from '../../../src/app/platform/progress/topic-labs.ts';
 import { createInMemoryStore } from '../../../src/app/platform/store/key-value-store.ts';
 
 const START = new Date(2027, 0, 11, 9);
 const onDay = (day: number, hour = 9) => new Date(2027, 0, 11 + day, hour);
 const [FIRST, CABLING] = ['00-first-five-minutes', '51-cable-the-cluster'];
+
+const suggestNext = (learner: Omit<Learner, 'taught'>, now: Date) =>
+  choose({ ...learner, taught: listTaughtQuestions(learner.progress) }, now);
 
 afterEach(() => vi.useRealTimers());
 

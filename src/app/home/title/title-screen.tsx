@@ -21,9 +21,8 @@ export function TitleScreen() {
   const { t } = useTranslation('app');
   const runs = useLatestRuns();
   const progress = useStore(useServices().progress);
-  const { today } = useSuggestion();
+  const { today, isLoading } = useSuggestion();
   const classRoute = useCourseRoute();
-  // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0 && !progress.position;
   const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek() && !hasDiskCopy();
   // Most visitors to a class server have come for a class.
@@ -60,7 +59,7 @@ export function TitleScreen() {
                 </LinkButton>
               </li>
             )}
-            <li>
+            <li data-loading={isLoading || undefined}>
               <LinkButton className="title-choice" kind={nextKind} href={today.href} onClick={today.onOpen}>
                 {isNew ? t('title.start') : today.action}
                 <small>{today.title}</small>

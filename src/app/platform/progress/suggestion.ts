@@ -1,14 +1,10 @@
-import { practicePagesByModule } from 'virtual:learning-path/practice-pages';
-import { questionIndex } from 'virtual:question-index';
 import { DAY_MS } from '#kernel';
 import { canResume } from './core-course.ts';
 import { levelsInTeachingOrder, offersMark } from './course-order.ts';
-import { findTopicOfSource } from './find-topic.ts';
-import { isCompleted, type PathStep } from './learning-path.ts';
+import type { PathStep } from './learning-path.ts';
 import { findRoutePosition } from './learning-routes.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
 import { getReviewQueue, levelReviewKey, type ReviewSchedule, timeOf } from './review-schedule.ts';
-import { findLabForQuestion } from './topic-labs.ts';
 
 /** The one thing that the game suggests doing now. */
 export type Suggestion =
@@ -20,6 +16,8 @@ export type Suggestion =
 export interface Learner {
   readonly progress: Progress;
   readonly schedule: ReviewSchedule;
+  /** The questions that the trainee has been taught. */
+  readonly taught: readonly { readonly id: string }[];
   /** The level of the latest run, if that run is unfinished. */
   readonly runningLevelId?: string | undefined;
 }
@@ -59,23 +57,14 @@ function isStartOfDay(schedule: ReviewSchedule, now: Date): boolean {
   return today.length < reviewed.length && !today.some(isLevelKey);
 }
 
-/** Whether the trainee has completed a question's lab, the introduction with its slide, or its module's check. */
-function isTaught(progress: Progress, question: (typeof questionIndex)[number]): boolean {
-  const page = question.reference.handbook;
-  const slideModule = findTopicOfSource(undefined, page)?.split('/')[0];
-  const checks = Object.entries(practicePagesByModule).flatMap(([module, pages]) =>
-    pages.includes(page) ? `${module}/check` : [],
-  );
-  return [findLabForQuestion(question), slideModule && `${slideModule}/introduction`, ...checks].some(
-    (id) => id && isCompleted(progress, id),
-  );
-}
-
 /** Lists the IDs of the questions that remain for today: those due for review, and then new ones. */
-export function listDueQuestions({ progress, schedule }: Learner, now: Date): readonly string[] {
+export function listDueQuestions(
+  { taught, schedule }: Omit<Learner, 'progress'>,
+  now: Date,
+): readonly string[] {
   const answered = listReviewedToday(schedule, now).filter((key) => !isLevelKey(key));
-  const taught = questionIndex.filter((one) => !answered.includes(one.id) && isTaught(progress, one));
-  const { due, fresh } = getReviewQueue(taught, schedule, now);
+  const open = taught.filter(({ id }) => !answered.includes(id));
+  const { due, fresh } = getReviewQueue(open, schedule, now);
   return [...due, ...fresh].slice(0, Math.max(0, QUESTIONS_PER_DAY - answered.length)).map(({ id }) => id);
 }
 

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { ScoreReport } from '#domain';
 import { formatDuration } from '#i18n';
 import { earnsMark, listMarkObstacles, type Session } from '#session';
-import { getEffortStore } from '../../game/own-run.ts';
+import { getEffortStore } from '../../game/run-stores.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { SectionCard } from '../../shell/controls/card.tsx';
 import { formatUserMinutes } from './verdict-text.ts';

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { Session } from '#session';
-import { getEffortStore } from '../../game/own-run.ts';
+import { getEffortStore } from '../../game/run-stores.ts';
 
 /** Counts the seconds for which a run on the trainee's own is on the screen. */
 export function useStopwatch(session: Session): void {

@@ -113,7 +113,8 @@ function PlanGroup(props: {
               <h3>{nameOf(readiness.objective.id)}</h3>
               <span className="study-quiet">{t('exam', { exam: readiness.objective.exam })}</span>
             </header>
-            <NextSteps stores={stores} readiness={readiness} />
+            {/* The card above chooses the next lab. */}
+            <NextSteps stores={stores} readiness={{ ...readiness, nextLab: null }} />
           </Card>
         ))}
       </ol>

@@ -5,6 +5,7 @@ import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
 import { createRandomSeed } from '../../game/random-seed.ts';
 import { getAnswerGrade } from '../../platform/progress/answer-history.ts';
 import { listDueQuestions } from '../../platform/progress/suggestion.ts';
+import { listTaughtQuestions } from '../../platform/progress/taught-questions.ts';
 import { courseRoute } from '../../platform/routes/course-routes.ts';
 import { DUE_SCOPE, dueQuestionRoute, PRACTICE_ROUTE } from '../../platform/routes/study-routes.ts';
 import { navigate } from '../../platform/routes/use-route.ts';
@@ -31,7 +32,8 @@ export function QuestionPage(props: { readonly stores: StudyStores; readonly rou
   const getNextRoute = () => {
     const schedule = stores.schedule.get();
     if (scope !== DUE_SCOPE) return getNextQuestionRoute(scope, schedule);
-    return dueQuestionRoute(listDueQuestions({ progress: progress.get(), schedule }, new Date())[0]);
+    const taught = listTaughtQuestions(progress.get());
+    return dueQuestionRoute(listDueQuestions({ taught, schedule }, new Date())[0]);
   };
   useRevealedKey(stores, id, item !== undefined && answer.length > 0);
   useEffect(() => {

@@ -4,10 +4,9 @@ import { type PlacementAnswer, suggestStartingModule } from '../../platform/prog
 import { useServices } from '../../platform/services.ts';
 import { useStore } from '../../platform/store/external-store.ts';
 import { StepLink, useNextStep } from '../../shell/continue-link.tsx';
-import { Card } from '../../shell/controls/card.tsx';
 import { formatModuleTitle } from '../../shell/module-title.ts';
+import { NextCard } from '../../shell/next-card.tsx';
 import { SuggestionCard } from '../../shell/suggestion-card.tsx';
-import '../../shell/next-card.css';
 
 /** Shows where the placement test places the trainee. After they join that module, it shows the game's suggestion. */
 export function StartingModuleCard({ answers }: { readonly answers: readonly PlacementAnswer[] }) {
@@ -19,15 +18,12 @@ export function StartingModuleCard({ answers }: { readonly answers: readonly Pla
   const introduction = getModuleStep(module, 'introduction');
   if (next?.module === module || isStepCompleted(progress, introduction)) return <SuggestionCard />;
   return (
-    <Card as="section" className="next-card" aria-labelledby="starting-module">
-      <div>
-        <h2 className="app-eyebrow" id="starting-module">
-          {t('placement.title')}
-        </h2>
-        <p className="next-name">{formatModuleTitle(module)}</p>
-        <p>{t(`placement.${reason}`)}</p>
-      </div>
-      <StepLink step={introduction} kind="primary" />
-    </Card>
+    <NextCard
+      heading={t('placement.title')}
+      name={formatModuleTitle(module)}
+      actions={<StepLink step={introduction} kind="primary" />}
+    >
+      <p>{t(`placement.${reason}`)}</p>
+    </NextCard>
   );
 }

@@ -68,7 +68,7 @@ export function ActivitySettingsDialog(props: {
 }) {
   const { t } = useTranslation('courses');
   const { name, kind, settings, assessment } = props.activity;
-  // Real-time mode is listed only where a plan or an earlier release has turned it on.
+  // Real-time mode can be turned off here, but only a course plan turns it on.
   const options = optionsByLayout[getLabActivity(props.activity).layout].filter(
     (one) => one !== 'realTime' || settings.realTime,
   );

@@ -19,7 +19,7 @@ import type { Command } from '#domain';
 import { serializeCanonical } from '#kernel';
 import type { Session, SubmitResult } from '#session';
 import type { Game } from '../../../game/game.ts';
-import { getPinnedOutputStore } from '../../../game/pinned-output.ts';
+import { getPinnedOutputStore } from '../../../game/run-stores.ts';
 import { whenApplied } from '../../../game/when-applied.ts';
 import { apiRequest } from '../../../platform/api/api-request.ts';
 import { createRequestId } from '../../../platform/api/request-id.ts';

@@ -5,7 +5,7 @@ import type { Evidence, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../../../game/game.ts';
-import { getPinnedOutputStore } from '../../../game/pinned-output.ts';
+import { getPinnedOutputStore } from '../../../game/run-stores.ts';
 import { ActionButton } from '../../../shell/controls/button.tsx';
 import { Card } from '../../../shell/controls/card.tsx';
 import { useResolvedValue } from '../../../shell/use-resolved-value.ts';
