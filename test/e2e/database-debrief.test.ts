@@ -41,7 +41,7 @@ it('blames lost mail on the repair of a bad page, and the outage on the dismount
   expect(await card.getByRole('listitem').allTextContents()).toEqual([
     expect.stringContaining('The repair with eseutil /p discarded'),
     expect.stringContaining('still open at the end: Database corruption'),
-    expect.stringContaining('still open at the end: Loose, faulty or misconnected cable'),
+    expect.stringContaining('still open at the end: Missing, loose, faulty or misconnected cable'),
     expect.stringContaining('you dismounted Mailbox Store (EVS1)'),
   ]);
   expect(await card.textContent()).toContain('at the end counts as lost');

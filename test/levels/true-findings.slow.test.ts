@@ -3,12 +3,14 @@ import { listBuiltInLevelIds } from '#courseware';
 import type { Command } from '#domain';
 import { WRAP_UP_MS } from '#domain/selectors';
 import { exhaust, minutes, ms, seconds } from '#kernel';
+import type { CompiledLevel } from '#levels';
 import {
   analyzeRunStepwise,
   closeCopy,
   createSession,
   findEarlyTest,
   followHelp,
+  getNextStep,
   listDirectoryClients,
   needsDirectory,
   runScript,
@@ -153,6 +155,62 @@ describe('a finding says only what a replay confirms (F6)', () => {
   it('includes the cable in the fix of the first lab', () => {
     const [fix] = analyze(followHelp(play('00', 1, [])).session).fixes;
     expect(fix?.actions.map(({ command }) => command.type)).toContain('connectCable');
+  });
+});
+
+/** Plays a level's solution after changing it. */
+function playChanged(
+  id: string,
+  change: (script: CompiledLevel['reference']) => CompiledLevel['reference'],
+  untilMs?: number,
+) {
+  const level = getBuiltInLevel(id);
+  const session = createSession({ level, seed: 1 });
+  runScript(session, change(level.reference), untilMs ?? level.setup.deadlineMs);
+  return session;
+}
+
+it('lists the last fix, although the test of the lab takes its redundancy away again', () => {
+  for (const order of ['slice', 'toReversed'] as const) {
+    const session = playChanged('02-two-of-everything', (script) => script[order]());
+    const { fixes } = analyze(session);
+    expect(fixes.map(({ actions }) => actions.map(({ command }) => command))).toEqual(
+      session
+        .log()
+        .slice(0, 5)
+        .map(({ command }) => [command]),
+    );
+  }
+});
+
+describe('a dial-tone recovery', () => {
+  const id = '44-dial-tone-recovery';
+
+  it('without the swap is told to swap, and not to take a step that it took with another folder', () => {
+    const merge = getBuiltInLevel(id).tempting?.find((one) => one.id === 'merges-old-mail')?.script ?? [];
+    const withOwnFolder = merge.map((step) =>
+      step.command.type === 'moveDataFile'
+        ? { ...step, command: { ...step.command, destination: 'S:\\Old\\priv1.edb' } }
+        : step,
+    );
+    const { findings, texts } = analyze(playChanged(id, () => withOwnFolder));
+    expect(texts[0]).toContain('Move S:\\RSG\\priv1.edb to S:\\Exchsrvr\\MDBDATA\\priv1.edb.');
+    expect(texts[0]).not.toContain('Damaged');
+    expect(findings[0]?.scene?.place).toBeNull();
+  });
+
+  it('without Last Restore Set is told to run hard recovery, and not to restore again (D-38)', () => {
+    const forget = (script: CompiledLevel['reference']) =>
+      script
+        .slice(0, 5)
+        .map((step) =>
+          step.command.type === 'restoreStore'
+            ? { ...step, command: { ...step.command, lastRestoreSet: false, mountAfterRestore: false } }
+            : step,
+        );
+    expect(getNextStep(playChanged(id, forget, minutes(240))).step).toMatchObject({
+      command: { type: 'runDatabaseTool', tool: 'hardRecovery', storageGroup: 'Recovery Storage Group' },
+    });
   });
 });
 

@@ -11,6 +11,7 @@ import {
   isKeptDismounted,
   isUndone,
   isWindowsRunning,
+  listAllStores,
   listOpenMissingParts,
   listPlanDeviations,
   listRaidDisks,
@@ -101,6 +102,10 @@ function hasDamage(world: World, { damage, subject }: FactOf<'damage'>): boolean
       return listRaidDisks(world).some(
         (disk) => String(disk.number) === subject && getRaidState(world, disk) === 'Failed',
       );
+    case 'restorePending':
+      return rows(world, 'evs')
+        .flatMap(listAllStores)
+        .some(({ store }) => store.name === subject && store.file?.pendingRestore !== undefined);
     case 'storeDismounted':
       return stores.some(({ store }) => isKeptDismounted(world, store));
     case 'logDriveFull':

@@ -7,7 +7,7 @@ import { isTrue, refineFact } from './facts.ts';
 import type { Claim, Fact, Scene } from './finding-types.ts';
 import { locateFact } from './locate-finding.ts';
 import { type Evidence, proveAny } from './prove-claim.ts';
-import { type RunHistory, toMoment } from './run-history.ts';
+import { type RunHistory, type State, toMoment } from './run-history.ts';
 
 /** Something that was wrong and that the trainee fixed. Each of the `actions` was needed for that (F6). */
 export interface Fix {
@@ -41,17 +41,25 @@ function listFindable(run: RunHistory): readonly (readonly [Fact, Moment])[] {
   return [...weaknesses.map((one) => [refineFact(start, toWeaknessProblem(one)), first] as const), ...faults];
 }
 
-function findFix(fact: Fact, since: Moment, evidence: Evidence): readonly Fix[] {
+/** Lists the run's states, and those just before each fault, which can bring back what the trainee had fixed. */
+function listStates(run: RunHistory): readonly Omit<State, 'action'>[] {
+  const beforeFaults = run.end.world.events
+    .filter(({ type, at }) => type === 'fault.struck' && at > run.start.now)
+    .map(({ at }) => run.momentAt(at - 1))
+    .map((moment) => ({ ...moment, world: run.worldAt(moment) }));
+  return [...run.states, ...beforeFaults].toSorted((a, b) => a.logLength - b.logLength || a.at - b.at);
+}
+
+function findFix(fact: Fact, later: ReturnType<typeof listStates>, evidence: Evidence): readonly Fix[] {
   const { run, budget } = evidence;
-  const later = run.states.filter(({ logLength, at }) => logLength >= since.logLength && at >= since.at);
   const onset = later.findIndex(({ world }) => isTrue(world, fact));
   const index = later.findIndex(({ world }, at) => at > onset && !isTrue(world, fact));
   const fixed = later[index];
   if (fixed === undefined) return [];
   const moment = toMoment(fixed);
-  const entries = later
-    .slice(1, index + 1)
-    .flatMap(({ action }) => action ?? [])
+  const recent = run.log.slice(later[0]?.logLength, moment.logLength);
+  const entries = run.states
+    .flatMap(({ action }) => (action && recent.includes(action) ? action : []))
     .slice(-MAX_ACTIONS);
   // A change and its reversal are needless together, although the reversal alone cannot be left out.
   let needless: typeof entries = [];
@@ -80,7 +88,14 @@ function findFix(fact: Fact, since: Moment, evidence: Evidence): readonly Fix[] 
 
 /** Lists what the trainee found and fixed, in the order of the fixes (F3). One repair is listed once. */
 export function listFixes(evidence: Evidence): readonly Fix[] {
-  const fixes = listFindable(evidence.run).flatMap(([fact, since]) => findFix(fact, since, evidence));
+  const states = listStates(evidence.run);
+  const fixes = listFindable(evidence.run).flatMap(([fact, since]) =>
+    findFix(
+      fact,
+      states.filter(({ logLength, at }) => logLength >= since.logLength && at >= since.at),
+      evidence,
+    ),
+  );
   const getSeq = ({ claims }: Fix) =>
     Math.max(...claims.flatMap((claim) => ('seqs' in claim ? claim.seqs : [])));
   const isRepeat = (fix: Fix) =>

@@ -93,7 +93,8 @@ function findInConsole(world: World, names: readonly string[], command: Command 
 
 function locate(world: World, subject: Subject): Place | null {
   const { command, kind = '' } = subject;
-  const names = [...subject.names, ...listNames(command)];
+  // The node of an Exchange command is only where its console runs.
+  const names = [...subject.names, ...listNames(command && 'server' in command ? command.server : command)];
   // A port or a part is named after its device, as in NODE1/psu1.
   const slots = names.filter((name) => name.includes('/'));
   const isHardware =

@@ -106,11 +106,19 @@ function detectExposures(
   });
 }
 
-/** Claims that the run has less downtime if Help takes over at a moment, and that it needs this step for that. */
-function adviseSooner(run: RunHistory, step: RunStep, moment: Moment, toSubject: (task: Task) => Subject) {
-  const way = WayOut.find(run, moment);
-  const index =
-    way?.steps.findIndex(({ command }) => isEquivalent(resolveStep(run.end.world, step), command)) ?? -1;
+/** Claims that the run has less downtime if Help takes over at a moment, and that it needs these steps for that. */
+function adviseSooner(
+  run: RunHistory,
+  steps: readonly RunStep[],
+  moment: Moment,
+  toSubject: (task: Task) => Subject,
+) {
+  const way = steps.length > 0 ? WayOut.find(run, moment) : null;
+  const indexes = steps.map(
+    (step) =>
+      way?.steps.findIndex(({ command }) => isEquivalent(resolveStep(run.end.world, step), command)) ?? -1,
+  );
+  const [index = -1] = indexes;
   if (!way || index < 0) return [];
   const fact = { kind: 'downtime', userMs: lostUserMs(way.worlds.at(-1) as World) + USER_MINUTE } as const;
   if (fact.userMs > lostUserMs(run.end.world)) return [];
@@ -118,7 +126,7 @@ function adviseSooner(run: RunHistory, step: RunStep, moment: Moment, toSubject:
     {
       subject: toSubject(way.getTask(index)),
       rank: 'readiness',
-      needs: [way.advise(index, fact)],
+      needs: [way.advise(index, fact, steps.length > 1 ? indexes.filter((one) => one >= index) : undefined)],
       // The finding of the weakness that the step removes has the same remedy.
       yieldsTo: ({ subject, rank, action }: Candidate) =>
         subject.kind === 'fact' &&
@@ -136,7 +144,7 @@ function detectRepairOrder(run: RunHistory): readonly Candidate[] {
     return [];
   const hadToWait = step.given !== undefined && (findDueTime(run.end.world, step) ?? Infinity) <= action.at;
   const found = hadToWait
-    ? adviseSooner(run, step, run.momentBefore(action), () => ({ kind: 'repairOrder' }))
+    ? adviseSooner(run, [step], run.momentBefore(action), () => ({ kind: 'repairOrder' }))
     : [];
   return found.map((one) => ({ ...one, action, yieldsTo: undefined }));
 }
@@ -154,7 +162,7 @@ function detectLateStep(run: RunHistory): readonly Candidate[] {
     const givenAt = run.findEntry(step.givenSeq)?.at ?? 0;
     const outage = outages.findLast((one) => dueAt < one.at && one.at < givenAt && !isOwnFault(one));
     if (outage === undefined) continue;
-    const found = adviseSooner(run, step, run.momentAt(dueAt), (task) => ({
+    const found = adviseSooner(run, [step], run.momentAt(dueAt), (task) => ({
       kind: 'step',
       task,
       state: 'late',
@@ -164,17 +172,27 @@ function detectLateStep(run: RunHistory): readonly Candidate[] {
   return [];
 }
 
-/** Finds where the trainee left the solution: an action that cost downtime, or else a step that would have saved it. */
+/** Lists the first step that the trainee left out or took after a later one, and those left out right after it. */
+function listSkippedSteps({ steps }: RunHistory): readonly RunStep[] {
+  const isSkipped = ({ givenSeq }: RunStep, index: number) =>
+    givenSeq === undefined || steps.slice(index).some((later) => (later.givenSeq ?? Infinity) < givenSeq);
+  const start = steps.findIndex(isSkipped);
+  const end = steps.findIndex(({ given }, index) => index > start && given);
+  return start < 0 ? [] : steps.slice(start, end < 0 ? undefined : end);
+}
+
+/** Finds where the trainee left the solution: an action that cost downtime, or else steps that would have saved it. */
 function detectDeparture(run: RunHistory): readonly Candidate[] {
   const last = run.findDeparture();
   const { action } = run.states[run.states.indexOf(last) + 1] ?? {};
-  const step =
-    run.steps[run.steps.findIndex(({ givenSeq }) => givenSeq && givenSeq === last.action?.seq) + 1];
   const costs: readonly Claim[] =
     action && !run.isSolutionStep(action) ? [{ kind: 'cost', seqs: [action.seq], apartFrom: [] }] : [];
-  const moments = [run.momentAfter(last.action), ...(action ? [run.momentAt(action.at - 1)] : [])];
+  const steps = listSkippedSteps(run);
+  const previous = run.findEntry(run.steps[run.steps.indexOf(steps[0] as RunStep) - 1]?.givenSeq);
+  const next = run.states.find((one) => one.action && one.action.seq > (previous?.seq ?? 0))?.action;
+  const moments = [run.momentAfter(previous), ...(next ? [run.momentAt(next.at - 1)] : [])];
   const skipped = moments.flatMap((moment) =>
-    step ? adviseSooner(run, step, moment, (task) => ({ kind: 'step', task, state: 'never' })) : [],
+    adviseSooner(run, steps, moment, (task) => ({ kind: 'step', task, state: 'never' })),
   );
   const yieldsTo = ({ subject }: Candidate) => subject.kind === 'outage' || subject.kind === 'step';
   return [

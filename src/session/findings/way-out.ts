@@ -87,9 +87,8 @@ export class WayOut {
     );
   }
 
-  /** Claims that a step, with those that belong to it, ends a fact. Returns nothing if the fact outlasts the plan. */
-  advise(index: number, fact: Fact): readonly Claim[] {
-    const related = this.listRelated(index);
+  /** Claims that a step, with the `related` ones, ends a fact. Returns nothing if the fact outlasts the plan. */
+  advise(index: number, fact: Fact, related = this.listRelated(index)): readonly Claim[] {
     const end = Math.max(...related.filter((one) => one <= index + 1));
     const last = this.worlds.findIndex((world, at) => at > 2 * end && !isTrue(world, fact));
     if (last < 0 || !related.some((one) => isTrue(this.getWorldBefore(one), fact))) return [];

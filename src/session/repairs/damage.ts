@@ -14,7 +14,14 @@ import {
   rows,
 } from '#domain/selectors';
 import { listMovedCables, listUnpluggedCables, reconnect, returnCable } from './cable-repairs.ts';
-import { listUnusableDisks, needsRestore, prepareDisk, restoreFromBackup } from './database-repairs.ts';
+import {
+  completeRestore,
+  listPendingRestores,
+  listUnusableDisks,
+  needsRestore,
+  prepareDisk,
+  restoreFromBackup,
+} from './database-repairs.ts';
 import { networkRepairs } from './network-repairs.ts';
 import { findPulledPart, restorePart } from './part-repairs.ts';
 import { issue, type Repair, send } from './procedure.ts';
@@ -141,6 +148,10 @@ export const damageSpecs = {
     list: (world) =>
       toNames(rows(world, 'evs').filter(({ storageGroups }) => storageGroups.some(({ halted }) => halted))),
     repair: (world) => issue(world, ...listLogMoves(world)),
+  },
+  restorePending: {
+    list: (world) => listPendingRestores(world).map(({ store }) => store),
+    repair: completeRestore,
   },
   databaseLost: {
     list: (world) =>

@@ -4,6 +4,7 @@ import {
   findFileProblem,
   getExpectedSignature,
   isSignatureRecognized,
+  listAllStores,
   QUARANTINE_FOLDER,
   rows,
 } from '#domain/selectors';
@@ -28,6 +29,26 @@ export const restoreFromBackup = (world: World, { fields, store }: StoreTarget):
       mountAfterRestore: true,
     },
   );
+
+/** Lists the stores that were restored without Last Restore Set, also in a recovery storage group (D-38). */
+export const listPendingRestores = (world: World) =>
+  rows(world, 'evs').flatMap((evs) =>
+    listAllStores(evs)
+      .filter(({ store }) => store.file?.pendingRestore !== undefined)
+      .map(({ group, store }) => ({
+        node: getOwnerName(world, evs.group),
+        server: evs.name,
+        storageGroup: group.name,
+        store: store.name,
+      })),
+  );
+
+export function* completeRestore(world: World, store: string): Procedure {
+  const fields = listPendingRestores(world).find((one) => one.store === store);
+  if (fields === undefined) return world;
+  yield { type: 'runDatabaseTool', ...fields, tool: 'hardRecovery' };
+  return yield { type: 'mountStore', ...fields };
+}
 
 export function* restoreDamagedStores(world: World, server: string): Procedure {
   let latest = world;

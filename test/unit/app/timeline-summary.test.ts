@@ -43,6 +43,14 @@ it('does not say that an outage affected 0 users when they had only part of thei
   );
 });
 
+it('tells the time without access from the time with part of the service', () => {
+  const periods = sumOutages([outage(0, 9, 500, 'repair'), { ...outage(9, 39, 0, 'repair'), counted: 150 }]);
+  expect(describeOutages(periods, true)).toBe(
+    'One outage affected up to 500 users for 9 min 00 s. ' +
+      'For another 30 min 00 s, users could connect, but their service was incomplete.',
+  );
+});
+
 describe('the outages on the timeline', () => {
   const outages = [
     outage(0, 10, 300, 'diagnosis'),

@@ -12,15 +12,21 @@ export function formatRunTime(world: World, at: number, hasSeconds = true): stri
   return t('debrief:timeline.dayAndTime', { day, time });
 }
 
-/** Summarizes the periods from `sumOutages` in one sentence. */
+const formatTotal = (periods: readonly Outage[]): string =>
+  formatDuration(periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0));
+
+/** Summarizes the periods from `sumOutages`: those without access, and those with only part of the service. */
 export function describeOutages(periods: readonly Outage[], hasUsers: boolean): string {
   if (periods.length === 0) return t(hasUsers ? 'debrief:timeline.noOutage' : 'debrief:timeline.noUsers');
-  const duration = formatDuration(periods.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0));
-  const users = Math.max(...periods.map((period) => period.users));
-  if (users === 0) return t('debrief:timeline.partialService', { duration });
-  return t('debrief:timeline.outages', {
-    count: periods.filter(({ fromMs }, index) => fromMs !== periods[index - 1]?.toMs).length,
-    duration,
+  const full = periods.filter(({ users }) => users > 0);
+  const partial = periods.filter(({ users }) => users === 0);
+  const duration = formatTotal(partial);
+  if (full.length === 0) return t('debrief:timeline.partialService', { duration });
+  const users = Math.max(...full.map((period) => period.users));
+  const outages = t('debrief:timeline.outages', {
+    count: full.filter(({ fromMs }, index) => fromMs !== full[index - 1]?.toMs).length,
+    duration: formatTotal(full),
     users: t('debrief:timeline.scale', { count: users, users: formatNumber(users) }),
   });
+  return partial.length === 0 ? outages : `${outages} ${t('debrief:timeline.alsoPartial', { duration })}`;
 }
