@@ -134,7 +134,7 @@ causes:
         Ermitteln Sie mit `ping 10.1.0.41` und `nbtstat -A 10.1.0.41`, welcher Computer antwortet, solange die
         IP-Adressressource nicht online ist.
       - >-
-        Führen Sie `shutdown /s /m \\10.1.0.41` aus oder melden Sie einem Techniker die doppelte IP-Adresse.
+        Führen Sie `shutdown /s /t 0 /m \\10.1.0.41` aus oder melden Sie einem Techniker die doppelte IP-Adresse.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.

@@ -121,7 +121,7 @@ causes:
       - >-
         While the IP Address resource is not online, run `ping 10.1.0.41` and `nbtstat -A 10.1.0.41` to
         identify the computer that responds.
-      - Run `shutdown /s /m \\10.1.0.41`, or report the duplicate IP address to a technician.
+      - Run `shutdown /s /t 0 /m \\10.1.0.41`, or report the duplicate IP address to a technician.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       The cluster checks for conflicts only when an address or name comes online. Disconnect a retired server

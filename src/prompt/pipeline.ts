@@ -54,7 +54,10 @@ export function planPipeline(
   const error = findPipelineError(context, stages);
   if (first === undefined || error !== null)
     return createPlan(context, outputResponse(error === null ? [] : [error], 1));
-  const plan = createPlan(context, firstResponse ?? runStage(context, first, null));
+  const { resume, ...response } = firstResponse ?? runStage(context, first, null);
+  const next: CommandLinePlan['next'] | undefined =
+    resume && ((world, at) => planPipeline({ ...context, world, at }, stages, resume(world)));
+  const plan = createPlan(context, { ...response, ...(next && { next }) });
   if (filters.length === 0 && first.redirections.length === 0) return plan;
   const keepsWindow = filters.length === 0 && connectStreams(first.redirections).stdout === 'default';
   // The shell opens the output files before it runs the programs.

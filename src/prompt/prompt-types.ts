@@ -188,6 +188,8 @@ export type ProgramResponse = Partial<CommandLinePlan> & {
   readonly exitCode?: number;
   /** Whether each command acts on the result of the one before, so that it cannot be validated in advance. */
   readonly isSequence?: true;
+  /** Returns the rest of the response, once the wait has ended without Ctrl+C. */
+  readonly resume?: (world: World) => ProgramResponse;
   /** Keeps the program running, so that it receives the next line. */
   readonly interactive?: InteractiveProgram;
 };

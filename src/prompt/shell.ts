@@ -53,14 +53,16 @@ export function planCmdLine(context: ProgramContext, line: string): CommandLineP
 /** Plans the first pipeline. The others are planned later, against the world that it leaves behind. */
 function planChain(context: ProgramContext, [first, ...rest]: readonly ChainLink[]): CommandLinePlan | null {
   if (first === undefined) return null;
-  return {
-    ...planPipeline(context, first.stages),
+  const chain = (plan: CommandLinePlan): CommandLinePlan => ({
+    ...plan,
     isChained: rest.length > 0,
-    next: (world, at) =>
-      at.interactive === undefined
-        ? planChain({ ...context, world, at }, skipLinks(rest, at.errorLevel))
-        : null,
-  };
+    next(world, at) {
+      if (at.interactive !== undefined) return null;
+      const resumed = plan.next(world, at);
+      return resumed ? chain(resumed) : planChain({ ...context, world, at }, skipLinks(rest, at.errorLevel));
+    },
+  });
+  return chain(planPipeline(context, first.stages));
 }
 
 /** Returns a command's final output and the shell state after it, whose `errorLevel` is the exit code. */

@@ -325,7 +325,7 @@ async function addNodes(driver: UiDriver): Promise<void> {
   for (const page of ['Cluster Service Account', 'Proposed Cluster Configuration'])
     await goToNextPage(driver, wizard, page);
   await goToNextPage(driver, wizard, 'Adding Nodes to the Cluster');
-  await runAtPrompt(driver, 'NODE1', [['shutdown -s -m \\\\NODE4', /NODE4/]]);
+  await runAtPrompt(driver, 'NODE1', [['shutdown -s -t 0 -m \\\\NODE4', /NODE4/]]);
   await skipUntil(driver, wizard.getByText('Done. Click Next to continue.'));
   await wizard.getByText('Windows is not running on NODE4.').first().waitFor();
   await goToNextPage(driver, wizard, /Completing/);

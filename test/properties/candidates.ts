@@ -411,6 +411,7 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
       mustChangePassword: pick % 5 === 0,
     },
   ],
+  restoreUser: (world) => [{ type: 'restoreUser', name: credentials(world).account }],
   deleteUser: (world, pick) => [
     { type: 'deleteUser', name: pick % 4 === 0 ? credentials(world).account : 'nobody' },
   ],

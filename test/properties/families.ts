@@ -104,6 +104,7 @@ const building = [
   'refreshGroupPolicy',
   'setDirectoryAccess',
   'deleteUser',
+  'restoreUser',
   'logOn',
   'logOff',
   'addToGroup',

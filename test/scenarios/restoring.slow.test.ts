@@ -29,7 +29,7 @@ const restoredBy: Partial<Record<CommandType, CommandType>> = {
   deleteResourceType: 'createResourceType',
   deleteStorageGroup: 'createStorageGroup',
   deleteStore: 'createMailboxStore',
-  deleteUser: 'createUser',
+  deleteUser: 'restoreUser',
   deleteVolume: 'createPartition',
   dissolveTeam: 'teamAdapters',
   evictNode: 'addNode',

@@ -40,7 +40,8 @@ cases:
     steps:
       - createAccount: helper
       - run: dsrm "CN=helper,CN=Users,DC=corp,DC=example" -noprompt
-      - createAccount: helper
+      - run: adrestore -r helper
+      - run: dsquery user -disabled | find "helper"
       - removeFromGroup: { account: svc-cluster, group: Administrators, node: B }
       - addToGroup: { account: svc-cluster, group: Administrators, node: B }
       - run: dnscmd DC /recorddelete corp.example EVS1 A /f

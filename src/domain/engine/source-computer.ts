@@ -21,6 +21,7 @@ function needsSourceComputer(command: Command, node: string): boolean {
     case 'setUserProperties':
     case 'resetPassword':
     case 'deleteUser':
+    case 'restoreUser':
     case 'createComputerObject':
     case 'changeComputerObject':
     case 'changePrincipalName':

@@ -54,6 +54,7 @@ export interface WindowsEvents {
   'account.changed': { account: string };
   'account.passwordReset': { account: string };
   'account.deleted': { account: string };
+  'account.restored': { account: string };
   /** The account was added to a group. `where` is the domain or, for a local group, the computer. */
   'account.joinedGroup': { account: string; group: string; where: string };
   'account.leftGroup': { account: string; group: string; where: string };

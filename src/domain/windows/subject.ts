@@ -26,6 +26,7 @@ import { removeTargetPortal } from './commands/remove-target-portal.ts';
 import { replaceSystemDisk } from './commands/replace-system-disk.ts';
 import { resetPassword } from './commands/reset-password.ts';
 import { restartComputer } from './commands/restart-computer.ts';
+import { restoreUser } from './commands/restore-user.ts';
 import { setBindingOrder } from './commands/set-binding-order.ts';
 import { setClock } from './commands/set-clock.ts';
 import { setConnectionEnabled } from './commands/set-connection-enabled.ts';
@@ -80,6 +81,7 @@ export const windowsSubject = {
     setUserProperties,
     resetPassword,
     deleteUser,
+    restoreUser,
     logOn,
     logOff,
     addToGroup,

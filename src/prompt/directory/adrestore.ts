@@ -17,10 +17,15 @@ import { isOption, stripQuotes } from '../tokens.ts';
 import { findDirectoryError } from './connection.ts';
 import { inDomain } from './distinguished-names.ts';
 
-export const listTombstoneNames = (world: World): readonly string[] =>
-  listComputerObjects(world).flatMap(({ name, deleted }) => (deleted === true ? [name] : []));
+const listUserNames = (world: World): readonly string[] =>
+  world.directory.deletedAccounts?.map(({ account }) => account.name) ?? [];
 
-/** Simulates `adrestore [-r] [filter]`, which lists and reanimates deleted computer objects (O-10, O-122). */
+export const listTombstoneNames = (world: World): readonly string[] => [
+  ...listComputerObjects(world).flatMap(({ name, deleted }) => (deleted === true ? [name] : [])),
+  ...listUserNames(world),
+];
+
+/** Simulates `adrestore [-r] [filter]`, which lists and reanimates deleted computers and users (O-10, O-122). */
 export const adrestore: Program = (call) => {
   if (asksForHelp(call)) return outputResponse([systemLine('help.adrestore', getExampleNames(call.world))]);
   const options = call.words.filter(isOption);
@@ -36,7 +41,7 @@ export const adrestore: Program = (call) => {
   const total = systemLine('adrestore.found', { total: names.length });
   if (names.length === 0) return { opening, output: [total], exitCode: options.length === 0 ? 0 : 8240 };
   if (options.length === 0) return { opening, output: [...list, total, systemLine('adrestore.hint')] };
-  if (call.at.isUnattended === true) return { ...restore(names), opening: [...opening, ...list] };
+  if (call.at.isUnattended === true) return { ...restore(call.world, names), opening: [...opening, ...list] };
   return { ...askAboutFirst(call, names), opening };
 };
 
@@ -47,16 +52,23 @@ function describeTombstone(world: World, name: string): readonly PromptOutputIte
     `cn: ${name}`,
     `DEL:${guid}`,
     `distinguishedName: ${inDomain(world, `CN=${name}\\0ADEL:${guid},CN=Deleted Objects`)}`,
-    `lastKnownParent: ${inDomain(world, 'CN=Computers')}`,
+    `lastKnownParent: ${inDomain(world, listUserNames(world).includes(name) ? 'CN=Users' : 'CN=Computers')}`,
     '',
   ].map(rawLine);
 }
 
-const restore = (names: readonly string[]): ProgramResponse =>
-  commandResponse({
-    commands: names.map((name) => ({ type: 'changeComputerObject', name, action: 'reanimate' })),
-    getOutput: () => names.map((name) => systemLine('adrestore.restored', { name })),
+function restore(world: World, names: readonly string[]): ProgramResponse {
+  const isUser = (name: string) => listUserNames(world).includes(name);
+  return commandResponse({
+    commands: names.map((name) =>
+      isUser(name)
+        ? { type: 'restoreUser', name }
+        : { type: 'changeComputerObject', name, action: 'reanimate' },
+    ),
+    getOutput: () =>
+      names.map((name) => systemLine(`adrestore.${isUser(name) ? 'restoredUser' : 'restored'}`, { name })),
   });
+}
 
 /** Offers to restore the first object, and then continues with the others. */
 function askAboutFirst(call: ProgramCall, [name, ...others]: readonly string[]): ProgramResponse {
@@ -68,7 +80,7 @@ function askAboutFirst(call: ProgramCall, [name, ...others]: readonly string[]):
     if (!isConfirmed) return next;
     const error = findDirectoryError(answer);
     if (error !== null) return systemErrorResponse(error);
-    const restored = restore([name]);
+    const restored = restore(answer.world, [name]);
     return {
       ...next,
       ...restored,

@@ -66,7 +66,9 @@ function* runProgram(context: Context, stage: ProgramStage, input: readonly stri
     const { interactive }: ProgramContext['at'] = plan.place;
     const line: string = interactive === undefined ? '' : yield* runtime.ask(interactive);
     const later = toProgramContext(context);
-    plan = planProgramInput({ ...later, at: { ...later.at, interactive } }, line);
+    plan =
+      plan.next(later.world, later.at) ??
+      planProgramInput({ ...later, at: { ...later.at, interactive } }, line);
   }
   return exitCode;
 }

@@ -1,10 +1,11 @@
 import type { ComputerNode, World } from '#domain';
 import { findNodeByName, isBlockedByFirewall } from '#domain/selectors';
+import { seconds } from '#kernel';
 import { canReachServer } from '../network/hosts.ts';
 import { resolveHostName } from '../network/names.ts';
 import { findRespondingHost, serverSender } from '../network/reachability.ts';
-import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
-import { blankLine, commandResponse, messageLine, outputResponse, systemErrorLines } from '../responses.ts';
+import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
+import { commandResponse, messageLine, outputResponse, systemErrorLines } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { findServer } from './remote-server.ts';
 
@@ -23,8 +24,7 @@ const DEFAULT_DELAY_SECONDS = 30;
  * any reachable server. As in Windows, a cluster name or address leads to the node that owns it.
  */
 export const shutdown: Program = (call) => {
-  const { world, at, words } = call;
-  const options = parseOptions(words, at.node);
+  const options = parseOptions(call.words, call.at.node);
   if (options.help) return outputResponse([messageLine('help.shutdown')]);
   if (options.bad !== '')
     return outputResponse(
@@ -33,6 +33,19 @@ export const shutdown: Program = (call) => {
     );
   if (options.a) return outputResponse([...errorLines(1116)], 1116);
   if (options.s === options.r) return outputResponse([messageLine('help.shutdown')], 87);
+  const response = requestShutdown(call, options);
+  if (options.seconds === 0 || response.commands === undefined) return response;
+  // Windows counts down in the background. Here, the program does, so that the log has the command at its real time.
+  const timeoutMs = seconds(options.seconds);
+  return {
+    opening: [messageLine('shutdown.countdown', { seconds: options.seconds })],
+    waitFor: { timeoutMs, done: ({ now }) => now >= call.world.now + timeoutMs, isSleep: true },
+    resume: (world) => requestShutdown({ ...call, world }, options),
+  };
+};
+
+function requestShutdown(call: ProgramCall, options: ShutdownOptions): ProgramResponse {
+  const { world, at } = call;
   const from = findNodeByName(world, at.node);
   if (from === undefined) return targetError(options.machine, 53);
   const target = findNodeByName(world, options.machine) ?? findServer(call, options.machine);
@@ -46,12 +59,9 @@ export const shutdown: Program = (call) => {
     commands: [{ type: options.r ? 'restartComputer' : 'shutDownComputer', node: target.name }],
     opening: [
       messageLine(options.r ? 'shutdown.restarting' : 'shutdown.shuttingDown', { name: target.name }),
-      ...(options.seconds > 0
-        ? [blankLine, messageLine('shutdown.noDelay', { seconds: options.seconds })]
-        : []),
     ],
   });
-};
+}
 
 const errorLines = (code: Parameters<typeof systemErrorLines>[0]): readonly PromptOutputItem[] =>
   systemErrorLines(code).slice(1);

@@ -61,6 +61,7 @@ export const directoryGuides = {
     deleteWinsMapping: {},
   }),
   ...inPlace('command-prompt', {
+    restoreUser: {},
     addDnsRecord: {},
     refreshGroupPolicy: {},
     changePrincipalName: {},

@@ -10,7 +10,7 @@ import {
   planCommandLine,
 } from '#prompt';
 import type { EngineHarness } from '../../support/engine-harness.ts';
-import { clusterRun, twoHosts, typeLine } from './support.ts';
+import { clusterRun, commandsForLine, twoHosts, typeLine } from './support.ts';
 
 type Injection = Extract<Command, { type: 'injectFault' }>;
 
@@ -101,8 +101,20 @@ test('a static WINS mapping is listed and deleted (I-32)', () => {
   expect(show()).toMatch(/Dynamic/);
 });
 
+test('shutdown counts down for 30 seconds by default, and the rest of the line follows it', () => {
+  const run = clusterRun();
+  const start = run.world.now;
+  const line = 'shutdown /r /m \\\\NODE2 && echo next';
+  expect(commandsForLine(run.world, line)).toEqual([]);
+  expect(typeLine(run, line)).toMatchObject({
+    commands: [{ type: 'restartComputer', node: 'NODE2' }],
+    text: expect.stringMatching(/begins in 30 s.*NODE2 is restarting.*next/s),
+  });
+  expect(run.world.now - start).toBe(30_000);
+});
+
 describe('the old mail server (I-39 to I-41)', () => {
-  const SHUTDOWN = 'shutdown /s /m \\\\10.1.0.21';
+  const SHUTDOWN = 'shutdown /s /t 0 /m \\\\10.1.0.21';
 
   test('responds while the address is offline, until it is shut down', () => {
     const run = runWith('oldServer', onEvs);

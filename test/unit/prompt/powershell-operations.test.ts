@@ -167,10 +167,14 @@ test('only an ordered hash table keeps its order', () => {
   );
 });
 
-test('a directory search does not silently omit a user', () => {
+test('a deleted user is found and restored from the Recycle Bin', () => {
   const { type } = openPowerShell({ createAccount: 'helper' });
   type('dsrm "CN=helper,CN=Users,DC=corp,DC=example" -noprompt');
   const find = (filter: string) => type(`Get-ADObject -Filter '${filter}' -IncludeDeletedObjects`);
-  expect(find('isDeleted -eq $true')).toContain('also finds a user');
+  expect(find('isDeleted -eq $true')).toMatch(/helper.*user/s);
   expect(find('isDeleted -eq $true -and ObjectClass -eq "computer"')).toBe('');
+  type("Get-ADObject -Filter 'isDeleted -eq $true' -IncludeDeletedObjects | Restore-ADObject");
+  expect(find('isDeleted -eq $true')).toBe('');
+  expect(type('dsquery user -name helper')).toContain('CN=helper');
+  expect(type('dsquery user -disabled')).not.toContain('CN=helper');
 });

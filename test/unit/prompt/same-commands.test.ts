@@ -269,7 +269,7 @@ const lines: CommandLineCases = [
   ['netsh int ip set chimney disabled', { type: 'disableOffloading', node: 'NODE1' }],
   ['shutdown -s -m \\\\node2 -t 0', { type: 'shutDownComputer', node: 'NODE2' }],
   ['iisreset /noforce', { type: 'restartIis', node: 'NODE1' }],
-  ['shutdown /r /f /c "new driver"', { type: 'restartComputer', node: 'NODE1' }],
+  ['shutdown /r /f /t 0 /c "new driver"', { type: 'restartComputer', node: 'NODE1' }],
 ];
 
 const evsOffline: Command = { type: 'offlineGroup', group: 'EVS1' };
@@ -301,7 +301,7 @@ const linesAfterFault: readonly (readonly [string, readonly Command[], Command])
     { type: 'controlVirusScanner', node: 'NODE1', action: 'stop' },
   ],
   [
-    'shutdown /s /m \\\\10.1.0.21',
+    'shutdown /s /t 0 /m \\\\10.1.0.21',
     [{ type: 'injectFault', fault: 'oldServer', target: { kind: 'evs', evs: 'EVS1' } }, evsOffline],
     { type: 'shutDownOldServer', node: 'NODE1', address: '10.1.0.21' },
   ],

@@ -3,6 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import { isBuiltInAdministrator } from '../accounts.ts';
+import { deleteAccount } from '../directory/deleted-accounts.ts';
 import type { SourceComputerFields } from './directory-support.ts';
 import {
   checkAccountExists,
@@ -10,7 +11,6 @@ import {
   getAccountByName,
   invalidateServicePasswords,
   isLastExchangeFullAdmin,
-  revokeAccountPermissions,
   sourceComputerSchemaFields,
 } from './directory-support.ts';
 
@@ -36,8 +36,7 @@ export const deleteUser: CommandSpec<DeleteUser> = {
   execute(tx, { name }) {
     const account = getAccountByName(tx.world, name);
     if (sameName(account.name, tx.world.cluster?.serviceAccount ?? '')) invalidateServicePasswords(tx);
-    revokeAccountPermissions(tx, account);
-    tx.remove('account', account.id);
+    deleteAccount(tx, account);
     tx.emit('account.deleted', account.id, { account: account.name });
   },
 };

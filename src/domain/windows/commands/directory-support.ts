@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
-import { rows, sameName } from '../../core/tables.ts';
+import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
@@ -100,22 +100,4 @@ export const checkAccountUsable = ({ name: account, disabled, locked }: Account)
 export function isLastExchangeFullAdmin(world: World, name: string): boolean {
   const full = exchangeDelegations(world).filter(({ role }) => role === 'fullAdministrator');
   return full.length > 0 && full.every(({ account }) => sameName(account, name));
-}
-
-/** Removes an account's roles and rights, so that a new account with the same name cannot inherit them. */
-export function revokeAccountPermissions(tx: Tx, { name }: Account): void {
-  const without = (list: readonly string[]) => list.filter((entry) => !sameName(entry, name));
-  const { directory } = tx.world;
-  const delegations = directory.exchangeDelegations?.filter(({ account }) => !sameName(account, name));
-  if (delegations !== undefined) tx.patchDirectory({ exchangeDelegations: delegations });
-  for (const { id, localAdministrators, userRights } of rows(tx.world, 'node')) {
-    if (localAdministrators !== undefined)
-      tx.patch('node', id, { localAdministrators: without(localAdministrators) });
-    if (userRights !== undefined)
-      tx.patch('node', id, {
-        userRights: Object.fromEntries(
-          Object.entries(userRights).map(([right, holders]) => [right, without(holders)]),
-        ),
-      });
-  }
 }

@@ -1,6 +1,18 @@
-import type { DeviceId, ResourceId } from '../../core/ids.ts';
+import type { DeviceId, NodeId, ResourceId } from '../../core/ids.ts';
 import type { RoleHolder } from '../directory-roles.ts';
 import type { ExchangeDelegation, ExchangeGroup, UserRight } from '../principals.ts';
+import type { Account } from '../world.ts';
+
+/** A deleted user, with what its security identifier was granted. A new account with that name gets none of it. */
+export interface DeletedAccount {
+  readonly account: Account;
+  readonly delegations: readonly ExchangeDelegation[];
+  readonly grants: readonly {
+    readonly node: NodeId;
+    readonly isAdministrator: boolean;
+    readonly rights: readonly UserRight[];
+  }[];
+}
 
 /** The Active Directory domain's state. */
 export interface Directory {
@@ -25,6 +37,8 @@ export interface Directory {
   readonly serverRoles?: readonly RoleHolder[];
   /** The computer objects for Network Name resources, if any (O-1). */
   readonly computerObjects?: readonly ComputerObject[];
+  /** The user accounts that can be restored, the latest for each name (O-122). */
+  readonly deletedAccounts?: readonly DeletedAccount[];
   /** Whether the Cluster service account has Create Computer Objects, which lifts its quota (O-5). */
   readonly allowsObjectCreation?: boolean;
   /** Further domain controllers. Each is also a global catalog and a DNS server (O-47). */

@@ -1,14 +1,15 @@
-// The Active Directory cmdlets that find and restore a deleted computer object (O-122).
-import { listComputerObjects, rows } from '#domain/selectors';
+// The Active Directory cmdlets that find and restore a deleted computer or user (O-122).
+import { listComputerObjects, listDomainAccounts, rows } from '#domain/selectors';
 import { findDirectoryError } from '../../directory/connection.ts';
 import { requireValue } from '../binding.ts';
 import type { Change, CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
-import { createError, createFatalError, notSimulated, toRejectionError } from '../messages.ts';
+import { createError, notSimulated, toRejectionError } from '../messages.ts';
 import { toText } from '../values/convert.ts';
 import { isLike } from '../values/patterns.ts';
 import { createObject } from '../values/values.ts';
 
-interface Computer {
+interface DirectoryObject {
+  readonly objectClass: 'computer' | 'user';
   readonly name: string;
   readonly deleted?: boolean | undefined;
 }
@@ -19,11 +20,13 @@ function connectToDirectory(call: CmdletCall): void {
 }
 
 /** The name of a deleted object has a suffix, so only a pattern finds it. */
-function parseCondition(text: string): (computer: Computer) => boolean {
+function parseCondition(text: string): (object: DirectoryObject) => boolean {
   const [, property = '', operator = '', value = ''] =
     /^(\w+)\s+-(eq|like)\s+["']?([^"']*)["']?$/i.exec(text) ?? [];
   if (/^isDeleted$/i.test(property) && /^\$true$/i.test(value)) return ({ deleted }) => deleted === true;
-  if (/^ObjectClass$/i.test(property) && /^computer$/i.test(value)) return () => true;
+  // The computer class is derived from the user class.
+  if (/^ObjectClass$/i.test(property) && /^(computer|user)$/i.test(value))
+    return ({ objectClass }) => objectClass === 'computer' || /^user$/i.test(value);
   if (!/^Name$/i.test(property)) throw notSimulated(`-Filter ${text}`);
   const isPattern = /^like$/i.test(operator) || !value.includes('*');
   return ({ name, deleted }) => isPattern && isLike(deleted ? `${name} DEL:` : name, value);
@@ -34,26 +37,23 @@ function getObjects(call: CmdletCall): PipelineData {
   const filter = requireValue(args, 'Filter').trim();
   const conditions = filter.split(/\s+-and\s+/i).map(parseCondition);
   connectToDirectory(call);
-  const users: readonly Computer[] = [
-    ...rows(world, 'account'),
-    ...world.events.flatMap(({ type, data }) =>
-      type === 'account.deleted' ? { name: data.account, deleted: true } : [],
-    ),
-  ];
-  const isFound = (one: Computer) =>
-    (args.IncludeDeletedObjects || !one.deleted) && conditions.every((test) => test(one));
-  if (!/ObjectClass/i.test(filter) && users.some(isFound)) throw createFatalError('userObjects');
-  const computers: readonly Computer[] = [
+  const computers = [
     ...rows(world, 'node').filter(({ domain }) => domain !== null),
     ...listComputerObjects(world),
   ];
+  const deleted =
+    world.directory.deletedAccounts?.map(({ account }) => ({ ...account, deleted: true })) ?? [];
+  const objects: readonly DirectoryObject[] = [
+    ...computers.map((one) => ({ ...one, objectClass: 'computer' as const })),
+    ...[...listDomainAccounts(world), ...deleted].map((one) => ({ ...one, objectClass: 'user' as const })),
+  ];
   return {
-    objects: computers
-      .filter(isFound)
-      .map(({ name, deleted }) =>
+    objects: objects
+      .filter((one) => (args.IncludeDeletedObjects || !one.deleted) && conditions.every((test) => test(one)))
+      .map(({ name, objectClass, deleted }) =>
         createObject(
           'ADObject',
-          { Name: name, ObjectClass: 'computer', Deleted: deleted ?? null },
+          { Name: name, ObjectClass: objectClass, Deleted: deleted ?? null },
           { text: name },
         ),
       ),
@@ -65,7 +65,9 @@ function restoreObjects(call: CmdletCall): Change {
   connectToDirectory(call);
   return {
     operations: call.input.map((object) => ({
-      command: { type: 'changeComputerObject', name: toText(object), action: 'restore' },
+      command: call.world.directory.deletedAccounts?.some(({ account }) => account.name === toText(object))
+        ? { type: 'restoreUser', name: toText(object) }
+        : { type: 'changeComputerObject', name: toText(object), action: 'restore' },
     })),
   };
 }

@@ -19,6 +19,7 @@ export const server2003Lines: LineTable = {
   shutDownOldServer: ({ address }) => [
     /^[\d.]+$/.test(address) ? `shutdown /s /m \\\\${address} ${NOW}` : null,
   ],
+  restoreUser: ({ name }) => [cmd`adrestore -r ${name}`],
   setServiceStartType: ({ service, startType }) => [`sc config ${service} start= ${startTypes[startType]}`],
   controlVirusScanner: ({ action }) => [action === 'uninstall' ? null : `net ${action} VirusScanner`],
   disableOffloading: () => ['netsh interface ip set chimney disabled'],

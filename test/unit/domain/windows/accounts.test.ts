@@ -57,6 +57,17 @@ describe('the Cluster service account in Active Directory', () => {
     expect(run.try({ type: 'deleteUser', name: 'clussvc' })).toMatchObject({ reason: 'account.unknown' });
   });
 
+  it('works again after it is restored, enabled and given its old password (O-122)', () => {
+    const password = account(run.world)?.password ?? '';
+    run.do({ type: 'deleteUser', name: 'clussvc' });
+    run.do({ type: 'restoreUser', name: 'clussvc' });
+    expect(account(run.world)).toMatchObject({ disabled: true, password: '' });
+    expect(stale(run.world)).toEqual([true, true]);
+    run.do({ type: 'resetPassword', name: 'clussvc', password, mustChangePassword: false });
+    expect(stale(run.world)).toEqual([false, false]);
+    expect(run.try({ type: 'restoreUser', name: 'clussvc' })).toMatchObject({ reason: 'account.unknown' });
+  });
+
   it('is unaffected by changes to other accounts', () => {
     run.do({
       type: 'createUser',

@@ -192,7 +192,13 @@ describe('group memberships and user rights', () => {
     run.do(setRight('debugPrograms', true, 'ada'));
     run.do({ type: 'delegateExchange', account: 'ada', role: 'viewOnly' });
     run.do({ type: 'deleteUser', name: 'ada' });
+    run.do({ type: 'restoreUser', name: 'ada' });
+    expect(localAdministrators(run.world, node())).toContain('ada');
+    expect(listUserRightHolders(run.world, node(), 'debugPrograms')).toEqual(['Administrators', 'ada']);
+    expect(exchangeRoleOf(run.world, 'ada')).toBe('viewOnly');
+    run.do({ type: 'deleteUser', name: 'ada' });
     run.do(createAda);
+    expect(reason({ type: 'restoreUser', name: 'ada' })).toBe('name.taken');
     expect(localAdministrators(run.world, node())).not.toContain('ada');
     expect(listUserRightHolders(run.world, node(), 'debugPrograms')).toEqual(['Administrators']);
     expect(exchangeRoleOf(run.world, 'ada')).toBeNull();

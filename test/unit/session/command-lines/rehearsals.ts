@@ -246,6 +246,15 @@ const file = { node, server: 'EVS1' };
 export const rehearsals: readonly Rehearsal[] = [
   ...inBothGenerations,
   {
+    name: 'a deleted user',
+    level: EXCHANGE,
+    steps: [
+      { given: { type: 'createUser', name: 'pat', displayName: '', password: 'Heart-8eat', ...flags } },
+      { given: { type: 'deleteUser', name: 'pat' } },
+      { type: 'restoreUser', name: 'pat' },
+    ],
+  },
+  {
     name: 'what only cluster.exe sets',
     level: EXCHANGE,
     steps: [
