@@ -5,6 +5,7 @@ import { ms } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import {
   createPacer,
+  getScriptWaits,
   hasUnresolvedPlaceholders,
   type Pacer,
   resolvePlaceholders,
@@ -34,6 +35,7 @@ export function startPacedRun(session: Session): PacedRun {
   let pending: (() => void) | null = null;
   const pacer = createPacer(session, {
     ...createPacerHost(session.level, getLevelDisclosure(session.level, false), () => false),
+    scriptWaits: getScriptWaits(session),
     now: () => now,
     schedule(callback) {
       pending = callback;

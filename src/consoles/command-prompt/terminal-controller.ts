@@ -123,7 +123,7 @@ export class TerminalController {
     if (this.turn === before) return;
     const { terminal, waiting } = this.turn;
     if (terminal.place.files !== undefined) keepFiles(session, terminal.place.files);
-    getScriptWaits(session).set(this, waiting?.run.waitFor?.isSleep === true);
+    getScriptWaits(session).set(this, waiting?.run.waitFor?.isSleep ? (waiting.untilMs ?? Infinity) : null);
     for (const listener of this.listeners) listener();
   }
 }

@@ -295,7 +295,8 @@ class SessionPacer implements Pacer {
     const { pace } = this.current;
     do {
       const [before, targetMs, next] = [this.world(), getTarget(), this.session.nextEventAt()];
-      this.session.advanceTo(ms(Math.min(next ?? targetMs, targetMs)));
+      const wakeAt = this.host.scriptWaits?.findWakeTime(before.now) ?? Infinity;
+      this.session.advanceTo(ms(Math.min(next ?? targetMs, targetMs, wakeAt)));
       const frame = this.session.frame();
       const events = frame.world === before ? [] : frame.events;
       const failure = this.slowsDown ? this.failures.findNewFailure(events) : null;

@@ -1,8 +1,8 @@
 import type { Session } from '../session-types.ts';
 
-/** Counts the console scripts that are sleeping. The engine knows nothing of them, but they need the clock. */
+/** Tracks the console scripts that are sleeping. The engine knows nothing of them, but they need the clock. */
 export class ScriptWaits {
-  private readonly scripts = new Set<object>();
+  private readonly scripts = new Map<object, number>();
   private readonly listeners = new Set<() => void>();
 
   /** Receives the log entries that a script has submitted after a wait. They belong to the action that started it. */
@@ -12,10 +12,16 @@ export class ScriptWaits {
     return this.scripts.size > 0;
   }
 
-  set(script: object, isWaiting: boolean): void {
-    if (isWaiting === this.scripts.has(script)) return;
-    if (isWaiting) this.scripts.add(script);
-    else this.scripts.delete(script);
+  /** Returns the next time at which a script wakes, which the clock must not jump over. */
+  findWakeTime(now: number): number {
+    return Math.min(...[...this.scripts.values()].filter((at) => at > now));
+  }
+
+  /** `wakeAt` is null if the script is not sleeping. */
+  set(script: object, wakeAt: number | null): void {
+    if (wakeAt === (this.scripts.get(script) ?? null)) return;
+    if (wakeAt === null) this.scripts.delete(script);
+    else this.scripts.set(script, wakeAt);
     for (const listener of this.listeners) listener();
   }
 

@@ -3,6 +3,7 @@ import { powerShell } from '#prompt';
 import { createTerminal } from '../../../../src/consoles/command-prompt/terminal.ts';
 import { TerminalController } from '../../../../src/consoles/command-prompt/terminal-controller.ts';
 import { startVariant } from '../../../support/level-variants.ts';
+import { startPacedRun } from '../../../support/paced-run.ts';
 
 function interrupt(line: string) {
   const controller = new TerminalController(
@@ -46,4 +47,23 @@ test('a second Ctrl+C ends a finally block that waits', () => {
   expect(controller.get().waiting).not.toBeNull();
   controller.interrupt('');
   expect(listOutput()).toEqual(['outer']);
+});
+
+test.each(['Start-Sleep 30; Restart-Computer NODE2 -Force', 'shutdown /r /m \\\\NODE2'])(
+  'a skip does not delay the end of the wait in %s',
+  (line) => {
+    const { session, skip } = startPacedRun(startVariant('70-patch-with-a-drain'));
+    const controller = new TerminalController(session, createTerminal('NODE1', powerShell));
+    const { now } = session.frame().world;
+    controller.watch();
+    controller.enter([line]);
+    skip();
+    expect(session.log().at(-1)).toMatchObject({ at: now + 30_000, command: { type: 'restartComputer' } });
+  },
+);
+
+test('Ctrl+C cancels the countdown of shutdown', () => {
+  const { controller } = interrupt('shutdown /r');
+  expect(controller.get().waiting).toBeNull();
+  expect(JSON.stringify(controller.get().terminal.entries)).not.toContain('shutdown.restarting');
 });
