@@ -96,7 +96,7 @@ export const SELECTION_POLICY: SelectionPolicy = {
     'src/app/{play/coach,play/room/help,game/help}': ['unit/coach/*', 'e2e/{help,*coach,first-*}'],
     'src/app/play': [
       'e2e/{screens-room,verdict,*debrief,counterfactual,inspector,failure-test,on-call,gradual-panels}',
-      'e2e/{first-*,interface-edge-cases,current-lab-wording,on-your-own}',
+      'e2e/{first-*,interface-edge-cases,current-lab-wording,*on-your-own}',
     ],
     'src/app/classroom': [
       'unit/app/{exam-sync,course-plans,handouts}',

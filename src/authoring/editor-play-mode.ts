@@ -76,7 +76,8 @@ export function compileForEditorPlayMode(
   const setupErrors = findLocatedSetupErrors(compiled.value, modeSources, locate);
   if (setupErrors.length > 0) return { ok: false, error: setupErrors };
   const { blunders: _, coach: __, ...playable } = compiled.value;
-  return ok({ ...playable, reference: [] });
+  // A recording must contain only the author's steps, so it cannot be played on one's own.
+  return ok({ ...playable, reference: [], isGuidedTour: true });
 }
 
 /** Returns the level in its starting state, with every console enabled and no way to complete it. */

@@ -1,13 +1,17 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { listBuiltInLevelIds } from '#courseware';
 import { minutes, ms } from '#kernel';
-import { createSession, startRunWith } from '#session';
+import { canPlayOnYourOwn, createSession, getLevelActivity, startRunWith } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems } from '../support/browser.ts';
-import { play, solutionOf } from '../support/class/solution.ts';
+import { closeBriefing } from '../support/class/pages.ts';
+import { play, solutionOf, splitSolution } from '../support/class/solution.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
 import { chooseFrom, setSpeed } from '../support/play/controls.ts';
-import { button } from '../support/play/ui-steps.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
+import { button, skipUntil } from '../support/play/ui-steps.ts';
+import { sample } from '../support/sample.ts';
 import {
   exportRun,
   importRun,
@@ -16,15 +20,15 @@ import {
 } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { almostWonSession } from '../support/screens/session-fixtures.ts';
-import { sharedGamePage } from '../support/screens/shared-page.ts';
+import { sharedDesktopPage, sharedGamePage } from '../support/screens/shared-page.ts';
 
 const LAB = '70-patch-with-a-drain';
 const titles = Object.values(getBuiltInLevel(LAB).texts.en?.objectives ?? {}).map(({ title }) => title);
 
 /** Includes the live regions and the labels, which only a screen reader presents. */
-async function listShownTitles(page: Page): Promise<readonly string[]> {
+async function listShownTitles(page: Page, wanted = titles): Promise<readonly string[]> {
   const html = await page.locator('body').innerHTML();
-  return titles.filter((title) => html.includes(title));
+  return wanted.filter((title) => html.includes(title));
 }
 
 it('a debrief offers the lab again without its steps, which stay hidden until the trainee asks', async () => {
@@ -46,8 +50,10 @@ it('a debrief offers the lab again without its steps, which stay hidden until th
   await page.reload();
   await page.getByRole('region', { name: 'Request' }).waitFor();
   await chooseFrom(page, 'help', 'Briefing');
+  await page.getByRole('dialog').getByText('The run ends after').waitFor();
   expect(await listShownTitles(page)).toEqual([]);
-  await page.keyboard.press('Escape');
+  await closeBriefing(page);
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
   await chooseFrom(page, 'help', 'Show the steps');
   await expect.poll(() => listShownTitles(page)).toEqual(titles);
   expect(pageProblems(page)).toEqual([]);
@@ -93,4 +99,41 @@ it('a finished run earns the mark, and is compared with the previous best', asyn
   );
   expect(await findScreenProblems(page, 'debrief on your own')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
+});
+
+const offering = listBuiltInLevelIds().filter((id) =>
+  canPlayOnYourOwn(getLevelActivity(getBuiltInLevel(id)), getBuiltInLevel(id)),
+);
+
+it.each(sample(offering, 24))('no open step of %s is on the page halfway through', async (id) => {
+  const level = getBuiltInLevel(id);
+  const session = startRunWith(createSession({ level, seed: 1 }), { onYourOwn: true });
+  play(session, splitSolution(solutionOf(level, 1))[0]);
+  const page = await sharedDesktopPage();
+  await importRun(page, session);
+  await page.getByRole('region', { name: 'Request' }).waitFor();
+  const { objectives = {}, briefing = [] } = level.texts.en ?? {};
+  const open = session
+    .frame()
+    .world.goal.objectives.flatMap(({ id, metAt }) => (metAt === null && objectives[id]?.title) || [])
+    // The request may ask for an objective in the same words.
+    .filter((title) => !briefing.join().includes(title));
+  expect(await listShownTitles(page, open)).toEqual([]);
+});
+
+it('the mark can be earned with the keyboard alone', async () => {
+  const id = '02-two-of-everything';
+  const page = await sharedGamePage();
+  const driver = createKeyboardDriver(page);
+  await importRun(page, almostWonSession(id));
+  await skipUntil(driver, page.getByRole('link', { name: 'View debrief' }));
+  await driver.press(page.getByRole('link', { name: 'View debrief' }));
+  await driver.press(page.getByRole('link', { name: 'Do it on your own' }));
+  await driver.press(button(page, 'Enter the rack room'));
+  await page.getByRole('region', { name: 'Request' }).waitFor();
+  for (const { command } of getBuiltInLevel(id).reference)
+    if (command.type === 'connectCable') await driver.connect(command.from, command.to);
+  await skipUntil(driver, page.getByRole('link', { name: 'View debrief' }));
+  await driver.press(page.getByRole('link', { name: 'View debrief' }));
+  await page.getByRole('region', { name: 'On your own: mark earned' }).waitFor();
 });

@@ -21,7 +21,7 @@ import { startAutosave } from './autosave.ts';
 import { prepareDesignScores } from './design-scores/prepare-design-scores.ts';
 import type { AnySetup, RunGrading } from './game-setup.ts';
 import { createLesson, type Lesson } from './lesson.ts';
-import { getRunPermissions, modes, type Permissions } from './modes.ts';
+import { getRunPermissions, type Permissions } from './modes.ts';
 import { createEffort, parseEffort, recordPause } from './own-run.ts';
 import { createPacerHost } from './pacer-host.ts';
 import { recordResultOnEnd } from './record-result.ts';
@@ -74,7 +74,7 @@ let lastGameId = 0;
 
 /** Creates a game that paces the session, autosaves it, and records the result in the user's progress. */
 export function startGame(services: AppServices, { mode, key }: RunId, setup: AnySetup): Game {
-  const { hints = {}, joined = [], pinnedOutput = {}, effort } = setup.extras ?? {};
+  const { hints = {}, joined = [] } = setup.extras ?? {};
   const isOwn = isOnYourOwn(setup.session.frame().world);
   const can = getRunPermissions(mode, setup.session.level, { ...setup.limits, ...(isOwn && OWN_RUN_LIMITS) });
   const submit: Session['submit'] = setup.submit ?? setup.session.submit.bind(setup.session);
@@ -93,14 +93,9 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   };
   const ownPacer = setup.createPacer?.(host);
   const pacer = ownPacer ?? createPacer(session, host);
-  getPinnedOutputStore(session).set(pinnedOutput);
+  fillRunStores(services, session, setup.extras, isOwn && can.progress);
   const isLed = ownPacer?.isLed ?? alwaysFalse;
-  if (isOwn && can.progress)
-    getEffortStore(session).set(
-      parseEffort(effort) ?? createEffort(getLevelProgress(services.progress.get(), session.level.id)),
-    );
-  const stopRecordingPause =
-    isOwn && modes[mode].commands === 'local' ? recordPause(session, pacer, isLed) : () => {};
+  const stopRecordingPause = isOwn && can.controls ? recordPause(session, pacer, isLed) : () => {};
   const save = async (run: RunRecord) => {
     await (setup.save ?? openRunStorage(services.storage, { mode, key }).save)(run);
     setup.onSaved?.(run);
@@ -112,9 +107,8 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   });
   const stopRecording = can.progress ? recordResultOnEnd(services, session, autosaver) : () => {};
   const stopFollowingPage = followPage(services, pacer, autosaver.flush);
-  lastGameId += 1;
   const game: Game = {
-    id: lastGameId,
+    id: ++lastGameId,
     mode,
     key,
     session,
@@ -147,6 +141,19 @@ export function startGame(services: AppServices, { mode, key }: RunId, setup: An
   const runSource = toRunSource(services.storage, game, setup.listSecrets);
   openRunStore.set(runSource);
   return game;
+}
+
+function fillRunStores(
+  { progress }: AppServices,
+  session: Session,
+  extras: AnySetup['extras'],
+  hasEffort: boolean,
+): void {
+  getPinnedOutputStore(session).set(extras?.pinnedOutput ?? {});
+  if (hasEffort)
+    getEffortStore(session).set(
+      parseEffort(extras?.effort) ?? createEffort(getLevelProgress(progress.get(), session.level.id)),
+    );
 }
 
 function showEngineErrors(session: Session): () => void {

@@ -13,7 +13,7 @@ import {
 } from '#authoring';
 import { listCurrentRiskReasons, listScoredServices, rows } from '#domain/selectors';
 import type { LevelFileInput } from '#levels';
-import { getInitialWorld } from '#session';
+import { canPlayOnYourOwn, getInitialWorld, getLevelActivity } from '#session';
 import { readLevelFile } from '../../levels/support.ts';
 import { readLevelsSubfolder } from './level-files.ts';
 
@@ -45,6 +45,11 @@ function compile(yaml: string) {
 
 describe("the editor's starting states", () => {
   const yaml = blank['level.yaml'] ?? '';
+
+  it('are recorded in a run that is not offered on your own', () => {
+    const compiled = compile(yaml);
+    expect(compiled.ok && !canPlayOnYourOwn(getLevelActivity(compiled.value), compiled.value)).toBe(true);
+  });
 
   it('cannot be built on the hardware of a blank level', () => {
     const past = { presets: startingStates.mail.presets, lasts: '48h' };

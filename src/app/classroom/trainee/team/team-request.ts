@@ -87,12 +87,12 @@ async function createSetup(
   const access = { token, unsent, updateUnsent: createUnsentUpdater(storage, pin) };
   const team = new TeamLink(session, getAttemptNumber(memory, session), visit, access);
   await keepSeatFiles(storage, seat, token, session);
-  const start = findStartCommand(session, { onYourOwn, realTime });
+  const isGraded = isGradedLab(seat.settings);
+  const start = findStartCommand(session, { onYourOwn, realTime }, isGraded);
   if (team.isHost && start !== null) team.submit(start);
   const host = visit.deskToken === null ? null : createDeskLink(session, memory, visit.deskToken);
   const relayed = createInstructorChannel(session, [], () => {});
   const channel = host?.channel ?? relayed;
-  const isGraded = isGradedLab(seat.settings);
   const hasSeenAnswer = memory.hasSeenAnswer === true || isAnswerKnown(session.level, memory.seenAnswers);
   return {
     session,
@@ -113,32 +113,7 @@ async function createSetup(
       onRestart(host?.desk.getRestartState(getRestartKind(seat.settings, session)));
       return discardSeatFiles(storage, seat);
     },
-    connect(game, { reopen, end }) {
-      // The desk is disconnected when another member takes over.
-      const stopHosting = host?.connect(game, reopen);
-      const stopReporting = host && reportPauses(game.pacer, host.desk);
-      const stopFollowing = team.connect(game, {
-        onUpdate({ events, orders }) {
-          host?.desk.noteTeamEvents(events);
-          // Only the host can give the instructor control.
-          relayed.take(orders.filter(({ lend, lowerHand }) => lend === undefined && !lowerHand));
-        },
-        onHand: channel.raiseHand,
-        onOutdated: reopen,
-        onMoved: reopen,
-        onEnded: (why) => end({ kind: 'over', why }),
-      });
-      // The host passes on that the instructor has lowered the hand, so that it stays down after a takeover.
-      const stopRelaying = host?.channel.isHandRaised.subscribe(() => {
-        if (!channel.isHandRaised.get()) void team.send({ kind: 'hand', isRaised: false });
-      });
-      return () => {
-        stopRelaying?.();
-        stopFollowing();
-        stopReporting?.();
-        stopHosting?.();
-      };
-    },
+    connect: createConnector(team, host, relayed),
     details: await createSeatDetails(storage, pin, memory, {
       seat,
       token,
@@ -147,5 +122,40 @@ async function createSetup(
       syncState: (host ?? team).syncState,
       instructorChannel: { ...channel, raiseHand: (isRaised) => void team.send({ kind: 'hand', isRaised }) },
     }),
+  };
+}
+
+/** Returns the function that connects a game to the team and, on the host, to the desk. */
+function createConnector(
+  team: TeamLink,
+  host: ReturnType<typeof createDeskLink> | null,
+  relayed: ReturnType<typeof createInstructorChannel>,
+): NonNullable<Connectable<FoundSeat>['connect']> {
+  const channel = host?.channel ?? relayed;
+  return (game, { reopen, end }) => {
+    // The desk is disconnected when another member takes over.
+    const stopHosting = host?.connect(game, reopen);
+    const stopReporting = host && reportPauses(game.pacer, host.desk);
+    const stopFollowing = team.connect(game, {
+      onUpdate({ events, orders }) {
+        host?.desk.noteTeamEvents(events);
+        // Only the host can give the instructor control.
+        relayed.take(orders.filter(({ lend, lowerHand }) => lend === undefined && !lowerHand));
+      },
+      onHand: channel.raiseHand,
+      onOutdated: reopen,
+      onMoved: reopen,
+      onEnded: (why) => end({ kind: 'over', why }),
+    });
+    // The host passes on that the instructor has lowered the hand, so that it stays down after a takeover.
+    const stopRelaying = host?.channel.isHandRaised.subscribe(() => {
+      if (!channel.isHandRaised.get()) void team.send({ kind: 'hand', isRaised: false });
+    });
+    return () => {
+      stopRelaying?.();
+      stopFollowing();
+      stopReporting?.();
+      stopHosting?.();
+    };
   };
 }
