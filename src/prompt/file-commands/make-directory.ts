@@ -8,6 +8,7 @@ import {
   openFolder,
 } from '../files/file-access.ts';
 import { parentOf, resolveWindowsPath } from '../files/paths.ts';
+import { withEntry } from '../files/user-files.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramContext, PromptOutputItem, UserFile } from '../prompt-types.ts';
 import { messageLine, outputResponse } from '../responses.ts';
@@ -48,7 +49,7 @@ export const makeDirectory: Program = (call) => {
   for (const typed of paths) {
     const folder = createFolder({ ...call, at }, typed);
     if ('error' in folder) return { ...failure(folder.error), place: at };
-    at = { ...at, files: [...(at.files ?? []), folder] };
+    at = { ...at, files: withEntry(at.files, folder) };
   }
   return { place: at };
 };

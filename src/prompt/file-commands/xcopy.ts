@@ -4,6 +4,7 @@ import { askToProceed } from '../confirmation.ts';
 import { databaseLine } from '../databases/messages.ts';
 import { type Folder, fileErrorLine, findFiles, openFolder } from '../files/file-access.ts';
 import { applyMask, hasWildcard, parentOf, resolveTypedPath } from '../files/paths.ts';
+import { withEntry } from '../files/user-files.ts';
 import { withSwitchTable } from '../programs/switch-table.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type {
@@ -63,7 +64,7 @@ function ensureFolder(
   if (typeof existing !== 'string') return { call, folder: existing };
   const created = createFolder(call, `${path}\\`);
   if ('error' in created) return created.error;
-  const next = { ...call, at: { ...call.at, files: [...(call.at.files ?? []), created] } };
+  const next = { ...call, at: { ...call.at, files: withEntry(call.at.files, created) } };
   const folder = openFolder(next, `${path}\\`);
   return typeof folder === 'string' ? fileErrorLine(folder) : { call: next, folder };
 }

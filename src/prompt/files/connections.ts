@@ -1,5 +1,6 @@
 import { sameName } from '#domain/selectors';
 import type { ShellState, UserFile } from '../prompt-types.ts';
+import { listPlaces, withEntry } from './user-files.ts';
 
 /** A connection to a share. `name` is a drive such as `W:`, or the share itself if no drive is mapped. */
 export interface ShareConnection {
@@ -11,17 +12,14 @@ export interface ShareConnection {
 const storeKey = ({ node }: ShellState): string => `connections:${node}`.toLowerCase();
 
 export const listConnections = (at: ShellState): readonly ShareConnection[] =>
-  (at.files ?? [])
-    .filter(({ folder, kind }) => folder === storeKey(at) && kind === 'connection')
-    .map(({ name, lines: [share = ''] }) => ({ name, share }));
+  listPlaces(at.files, 'connection', storeKey(at)).map(({ name, lines: [share = ''] }) => ({ name, share }));
 
 /** Returns the shell state after a connection is created or, with a null `share`, deleted. */
 export function withConnection(at: ShellState, name: string, share: string | null): ShellState {
   const folder = storeKey(at);
   const kind = share === null ? 'deleted' : 'connection';
   const entry: UserFile = { folder, name: name.toUpperCase(), kind, lines: [share ?? ''], writtenAt: 0 };
-  const others = (at.files ?? []).filter((file) => file.folder !== folder || file.name !== entry.name);
-  return { ...at, files: [...others, entry] };
+  return { ...at, files: withEntry(at.files, entry) };
 }
 
 /** Replaces a mapped drive at the start of a path with its share. */

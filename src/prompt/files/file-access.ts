@@ -30,6 +30,7 @@ import { listExchangeFolders } from './exchange-files.ts';
 import { createWildcardTest, driveOf, parentOf, resolveTypedPath, resolveWindowsPath } from './paths.ts';
 import { listMountedDisks, listSharesForHost, listWitnessShares } from './shares.ts';
 import { type FolderContents, type SimulatedFile, textFile } from './simulated-file.ts';
+import { findEntry, listPlaces, withEntry } from './user-files.ts';
 import { listSharedFolders, listSystemFolders } from './volume-contents.ts';
 
 const errorMessages = {
@@ -59,7 +60,8 @@ export interface Folder {
   /** The shared disk, or undefined for a local drive and the archive share. */
   readonly disk: Disk | undefined;
   readonly subfolders: readonly string[];
-  readonly listFiles: () => readonly SimulatedFile[];
+  /** Lists all files, or those that match a name or a wildcard pattern. */
+  readonly listFiles: (pattern?: string) => readonly SimulatedFile[];
 }
 
 /** Opens a local folder or a folder on a share. A shared disk is accessible only where it is mounted (L-41). */
@@ -115,9 +117,7 @@ function openLocalFolder(context: ProgramContext, node: ComputerNode, path: stri
   const entries: readonly FolderContents[] = [
     { path: volume.root },
     ...(isUsb ? [] : listSimulatedFolders(context, node)),
-    ...(at.files ?? [])
-      .filter(({ kind, folder }) => kind === 'folder' && folder === volume.key)
-      .map(({ name }) => ({ path: `${volume.root}${name}` })),
+    ...listPlaces(at.files, 'folder', volume.key).map(({ name }) => ({ path: `${volume.root}${name}` })),
   ].map((entry) => ({ ...entry, path: entry.path.replace(/\\+$/, '') }));
   const inside = entries.filter((entry) =>
     `${entry.path}\\`.toLowerCase().startsWith(`${path}\\`.toLowerCase()),
@@ -130,14 +130,18 @@ function openLocalFolder(context: ProgramContext, node: ComputerNode, path: stri
   return {
     ...folder,
     subfolders: names.filter((name, index) => names.findIndex((other) => sameName(other, name)) === index),
-    listFiles: () => [
-      ...inside.flatMap((entry) => (entry.path.length === path.length ? (entry.listFiles?.() ?? []) : [])),
-      ...(at.files ?? [])
-        .filter((file) => file.folder === key && file.kind === undefined)
-        .map(({ name, lines, writtenAt, isHive }) =>
-          isHive ? hiveFile(name, writtenAt) : textFile(name, lines, writtenAt),
-        ),
-    ],
+    listFiles(pattern = '*') {
+      const matches = createWildcardTest(pattern);
+      const own = /[*?]/.test(pattern) ? (at.files ?? []) : [findEntry(at.files, key, pattern) ?? []].flat();
+      return [
+        ...inside.flatMap((entry) => (entry.path.length === path.length ? (entry.listFiles?.() ?? []) : [])),
+        ...own
+          .filter((file) => file.folder === key && file.kind === undefined)
+          .map(({ name, lines, writtenAt, isHive }) =>
+            isHive ? hiveFile(name, writtenAt) : textFile(name, lines, writtenAt),
+          ),
+      ].filter(({ name }) => matches(name));
+    },
   };
 }
 
@@ -182,8 +186,7 @@ export function findFiles(context: ProgramContext, typed: string): readonly Simu
   const path = resolveWindowsPath(context.at, typed);
   const folder = openFolder(context, `${parentOf(path)}\\`);
   if (typeof folder === 'string') return path.includes('\\') ? folder : 'noFolder';
-  const matches = createWildcardTest(baseNameOf(path));
-  const files = folder.listFiles().filter(({ name }) => matches(name));
+  const files = folder.listFiles(baseNameOf(path));
   return files.length === 0 ? 'noFile' : files;
 }
 
@@ -206,10 +209,8 @@ function locateUserFile(context: ProgramContext, typed: string) {
   return { folder, name, key: folderKey(context, folder), existing: findUserFile(context, folder, name) };
 }
 
-function findUserFile(context: ProgramContext, folder: Folder, name: string): UserFile | undefined {
-  const key = folderKey(context, folder);
-  return context.at.files?.find((file) => file.folder === key && sameName(file.name, name));
-}
+const findUserFile = (context: ProgramContext, folder: Folder, name: string): UserFile | undefined =>
+  findEntry(context.at.files, folderKey(context, folder), name);
 
 /** Whether the user created a file. All other text files are read-only. */
 export function isUserFile(context: ProgramContext, folder: Folder, name: string): boolean {
@@ -220,7 +221,7 @@ export function isUserFile(context: ProgramContext, folder: Folder, name: string
 /** Returns the user's files after one of them is deleted. */
 export function deleteUserFile(context: ProgramContext, folder: Folder, name: string): ShellState['files'] {
   const deleted = findUserFile(context, folder, name);
-  return context.at.files?.map((file) => (file === deleted ? { ...file, kind: 'deleted', lines: [] } : file));
+  return deleted ? withEntry(context.at.files, { ...deleted, kind: 'deleted', lines: [] }) : context.at.files;
 }
 
 /**
@@ -264,7 +265,7 @@ export function writeUserFile(
     writtenAt: world.now + clockOffset(folder.node),
     ...(isHive ? { isHive } : {}),
   };
-  return [...(at.files ?? []).filter((other) => other !== existing), file];
+  return withEntry(at.files, file);
 }
 
 /** Returns the tab completion candidates for a partly typed path. */

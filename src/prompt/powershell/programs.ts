@@ -1,6 +1,7 @@
 import { type Stage as ProgramStage, parseCommandLine } from '../command-line.ts';
 import { checkWritable, readSimulatedFile } from '../files/file-access.ts';
 import { resolveTypedPath } from '../files/paths.ts';
+import { measureFiles, measureLines } from '../files/user-files.ts';
 import { planPipeline } from '../pipeline.ts';
 import type { CommandLinePlan, Program, ProgramContext, PromptOutputItem } from '../prompt-types.ts';
 import { renderOutput } from '../render.ts';
@@ -90,9 +91,8 @@ export function* writeFile(
 ): Task {
   const program = toProgramContext(context);
   const lines = toLines(program, values);
-  const stored = (program.at.files ?? []).flatMap((file) => [file.name, ...file.lines]);
   context.runtime.spend(
-    PROGRAM_STEPS + checkLength([...stored, ...lines].reduce((sum, { length }) => sum + length + 1, 0)) / 50,
+    PROGRAM_STEPS + checkLength(measureFiles(program.at.files) + measureLines(lines)) / 50,
   );
   const redirection = { handle: 1, mode: appends ? 'append' : 'write', target } as const;
   const plan = planPipeline(

@@ -81,7 +81,8 @@ export function* evaluateMember(context: Context, node: MemberExpression): Task<
   if (args !== undefined && /^(?:where|foreach)$/i.test(name))
     return yield* mapElements(context, target, name, args);
   const isCheap = args === undefined ? /^(?:count|length)$/i.test(name) : /^add$/i.test(name);
-  if (!isCheap) spendOn(context, target, ...(args ?? []));
+  const isLookup = isKind(target, 'hash') && /^(?:contains(?:key)?|remove)$/i.test(name);
+  if (!isCheap) spendOn(context, isLookup ? null : target, ...(args ?? []));
   context.runtime.spend(5);
   if (args && /^(?:contains|(?:starts|ends)with|(?:last)?indexof)$/i.test(name))
     checkSearch(context.runtime, target, args);
