@@ -80,7 +80,7 @@ function addMaintenanceCommands(parent: Command, invocation: CliInvocation): voi
       invocation.exitCode = await (await tasks()).runRestoreCommand(file, options, invocation.output);
     });
   withStorageOptions(parent.command('reset-password'))
-    .description('generate a new instructor password and sign out all instructors')
+    .description('generate a new password for the admin account, and end its sessions')
     .action(async (options: StorageOptions) => {
       invocation.exitCode = await (await tasks()).runResetPasswordCommand(options, invocation.output);
     });

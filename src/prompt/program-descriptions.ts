@@ -30,7 +30,7 @@ export function listProgramDescriptions(hasMessage: (key: string) => boolean): r
   return Object.entries(programTable)
     .toSorted(([one], [other]) => (one < other ? -1 : 1))
     .map(([name, { summary, aliases = [] }]) => ({
-      names: [name, ...aliases],
+      names: [...new Set([name, ...aliases])],
       summary: toTranslationKey(summary),
       syntax: [name, ...(subcommandTopics[name] ?? [])].flatMap(helpOn),
     }));

@@ -89,7 +89,7 @@ export class LmsServer {
   private page(): string {
     const [, name, globalName] = API[this.version];
     const stored = JSON.stringify(this.stored).replaceAll('<', '\\u003c');
-    return `<!doctype html><title>Learning platform</title>
+    return `<!doctype html><title>Learning platform</title><link rel="icon" href="data:,">
 <style>html, body { height: 100%; margin: 0 } iframe { width: 100%; height: 100%; border: 0; display: block }</style>
 <script type="module">
   import { ${name} } from './api.js';
