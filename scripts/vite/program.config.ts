@@ -28,6 +28,7 @@ export default defineConfig({
     rolldownOptions: {
       input: {
         'cluster-room': 'src/cli/program.ts',
+        'question-worker': 'src/cli/question-worker.ts',
         verifier: 'src/cli/verifier.ts',
         'windows-launcher': 'src/cli/windows-launcher.ts',
       },

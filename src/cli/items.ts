@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import {
-  checkQuestion,
   formatObjectiveCoverageTable,
   formatStatistics,
   getFormFile,
@@ -34,6 +33,7 @@ import {
 import { type ExamObjective, formNames, isSimulatedQuestion, type QuestionBank } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
+import { checkQuestions } from './check-questions.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 
 export interface ValidateQuestionsOptions {
@@ -60,11 +60,11 @@ const PROGRESS_STEP = 100;
  * Returns 0 on success, 1 if an answer key is wrong or built-in content misses the quality standard, or 2 if a
  * file is invalid.
  */
-export function runValidateQuestionsCommand(
+export async function runValidateQuestionsCommand(
   files: readonly string[],
   options: ValidateQuestionsOptions,
   output: Output,
-): number {
+): Promise<number> {
   const { only, data } = options;
   if (data !== undefined && !existsSync(data))
     return reportUsageError(output, {
@@ -84,7 +84,7 @@ export function runValidateQuestionsCommand(
   // Validating the answer keys is slow, so errors in the files are reported first.
   const banks = files.length === 0 && only === undefined ? readBanks(questions, data) : ok(null);
   if (!banks.ok) return reportLevelErrors(output, banks.error);
-  const findings = checkQuestions(questions, options, output);
+  const findings = await checkWithProgress(questions, options, output);
   if (!findings.ok) return reportLevelErrors(output, findings.error);
   const collect = (part: keyof QuestionFindings) => findings.value.flatMap((found) => found[part]);
   const [keyErrors, qualityErrors] = [collect('keyErrors'), collect('qualityErrors')];
@@ -128,21 +128,21 @@ function readQuestions(
   return errors.length > 0 ? err(errors) : ok(questions);
 }
 
-function checkQuestions(
+async function checkWithProgress(
   questions: readonly SelectedQuestion[],
   options: ValidateQuestionsOptions,
   output: Output,
-): ReadResult<readonly QuestionFindings[]> {
-  const findings: QuestionFindings[] = [];
-  const errors: LevelError[] = [];
-  for (const [index, question] of questions.entries()) {
-    if (index > 0 && index % PROGRESS_STEP === 0)
-      output.line(`Simulated ${index} of ${questions.length} questions.`);
-    const checked = checkQuestion(question, question.origin, options);
-    if (checked.ok) findings.push(checked.value);
-    else errors.push(...checked.error);
-  }
-  return errors.length > 0 ? err(errors) : ok(findings);
+): Promise<ReadResult<readonly QuestionFindings[]>> {
+  let reported = 0;
+  const results = await checkQuestions(questions, options, (count) => {
+    if (count < reported + PROGRESS_STEP) return;
+    reported += PROGRESS_STEP;
+    output.line(`Simulated ${reported} of ${questions.length} questions.`);
+  });
+  const errors = results.flatMap((checked) => (checked.ok ? [] : checked.error));
+  return errors.length > 0
+    ? err(errors)
+    : ok(results.flatMap((checked) => (checked.ok ? checked.value : [])));
 }
 
 /** Prints the coverage of the objectives and the built-in bank's statistics. Returns the missed targets. */

@@ -176,7 +176,7 @@ function addValidationCommands(sim: Command, invocation: CliInvocation): void {
     )
     .action(async (files: string[], options: ValidateQuestionsOptions) => {
       const { runValidateQuestionsCommand: items } = await import('./items.ts');
-      invocation.exitCode = items(files, options, invocation.output);
+      invocation.exitCode = await items(files, options, invocation.output);
     });
   sim
     .command('evidence')

@@ -64,6 +64,11 @@ export class HelpDesk {
     this.observe(initial, 0);
   }
 
+  /** Continues from the problems that another help desk knows. */
+  takeOver(other: HelpDesk): void {
+    [this.#problems, this.#observed] = [other.#problems, other.#observed];
+  }
+
   /** Returns the time of the next report, or infinity if none is pending. */
   nextReportAfter(nowMs: number): number {
     return Math.min(...this.#problems.map(({ reportedAtMs }) => reportedAtMs).filter((at) => at > nowMs));

@@ -8,6 +8,7 @@ export {
 } from './lab-definition.ts';
 export { parseScenarios } from './parse-scenarios.ts';
 export {
+  createScenarioRunner,
   createStepRunner,
   runScenario,
   type ScenarioResult,

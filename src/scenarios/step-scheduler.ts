@@ -28,6 +28,12 @@ export class StepScheduler {
     return Math.min(...this.#waiting.flatMap(({ atMs }) => atMs ?? []), Number.POSITIVE_INFINITY);
   }
 
+  fork(): StepScheduler {
+    const copy = new StepScheduler();
+    copy.#waiting = this.#waiting;
+    return copy;
+  }
+
   schedule(step: ScenarioStep, trigger: Trigger, nowMs: number): void {
     const atMs = trigger.when === undefined ? nowMs + timeSpanToMs(trigger.in ?? '0s') : null;
     this.#add({ step, atMs, when: trigger.when ?? null, flapping: null });

@@ -50,14 +50,20 @@ export function runScriptOnWorld(
   return { ...run, world: target.world() };
 }
 
+export interface WorldTarget extends ScriptTarget {
+  /** Returns an independent copy, which numbers its commands as this one would. */
+  fork(): WorldTarget;
+}
+
 /**
  * Adapts a world for running scripts as the `script` actor. No log or checkpoints are recorded. `visit` is
  * called before each time step.
  */
-export function worldToScriptTarget(start: World, visit?: () => false): ScriptTarget {
+export function worldToScriptTarget(start: World, visit?: () => false, lastSeq = 0): WorldTarget {
   let world = start;
-  let seq = 0;
+  let seq = lastSeq;
   return {
+    fork: () => worldToScriptTarget(world, visit, seq),
     world: () => world,
     query: (command) => validateCommand(world, command),
     submit: (command) => {

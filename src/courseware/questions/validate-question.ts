@@ -3,8 +3,8 @@ import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocator } from '#levels';
 import {
   buildLabFromDefinition,
+  createScenarioRunner,
   parseScenarios,
-  runScenario,
   type ScenarioResult,
   toQuestionSetup,
 } from '#scenarios';
@@ -22,7 +22,7 @@ export interface AnswerOutcome {
 export function simulateAnswers(
   item: QuestionDefinition,
   locate: SourceLocator,
-  createFormatter?: Parameters<typeof runScenario>[2],
+  createFormatter?: Parameters<typeof createScenarioRunner>[2],
 ): Result<readonly AnswerOutcome[], readonly LevelError[]> {
   if (!isSimulatedQuestion(item)) return ok([]);
   const { id, kind, cites, given, steps = [] } = item;
@@ -36,9 +36,14 @@ export function simulateAnswers(
   const parsed = parseScenarios({ cases }, locate);
   if (!parsed.ok) return err(parsed.error);
   const room = buildLabFromDefinition(toQuestionSetup(item));
+  const run = createScenarioRunner(
+    room,
+    parsed.value[0]?.steps.slice(0, steps.length) ?? [],
+    createFormatter,
+  );
   const outcomes: AnswerOutcome[] = [];
   for (const [index, scenario] of parsed.value.entries()) {
-    const { failure } = runScenario(scenario, room, createFormatter);
+    const { failure } = run(scenario);
     if (failure !== null && failure.step <= steps.length)
       return ok([{ item: id, option: null, isRight: true, failure }]);
     const { options = [], isRight = false } = tests[index] ?? {};
@@ -55,7 +60,7 @@ export const contradictsKey = ({ isRight, failure }: AnswerOutcome): boolean =>
 export function findAnswerKeyErrors(
   item: QuestionDefinition,
   locate: SourceLocator,
-  createFormatter?: Parameters<typeof runScenario>[2],
+  createFormatter?: Parameters<typeof createScenarioRunner>[2],
 ): Result<readonly AnswerOutcome[], readonly LevelError[]> {
   const outcomes = simulateAnswers(item, locate, createFormatter);
   return outcomes.ok ? ok(outcomes.value.filter(contradictsKey)) : outcomes;

@@ -129,3 +129,16 @@ it('--explain shows the exhibit and where each incorrect option fails', async ()
   expect(explained.text).toMatch(/\| B +2 +Up[\s\S]*b: passes\n {2}c: fails at .* is owned by C/);
   expect((await validate({ exhibit: { ...exhibit, node: 'Z' }, text })).code).toBe(1);
 });
+
+it('reports the questions of a large file in their order, whichever thread checks them', async () => {
+  const misjudged = {
+    ...question,
+    goal: [{ expect: { group: 'Files', owner: 'A' } }],
+    steps: [{ wait: '1m' }],
+  };
+  const items = Array.from({ length: 50 }, (_, index) => ({ ...misjudged, id: `ours-${index}` }));
+  const folder = createDataFolder({ 'ours.yaml': { items } });
+  const { code, text } = await runSim('items', join(folder, 'ours.yaml'), '--keys-only');
+  expect(code).toBe(1);
+  expect([...new Set(text.match(/^ours-\d+/gm))]).toEqual(items.map(({ id }) => id));
+});
