@@ -35,13 +35,10 @@ export const restoreUser: CommandSpec<RestoreUser> = {
     const { groups: _groups, mailbox: _mailbox, ...tombstone } = deleted.account;
     const account =
       tx.world.generation === 'current' ? deleted.account : { ...tombstone, password: '', disabled: true };
-    const { password } = deleted.account;
     restoreAccount(tx, { ...deleted, account });
     // The nodes still store the password that a Cluster service account had.
-    for (const node of findClusterServiceAccount(tx.world)?.id === account.id
-      ? listClusterNodes(tx.world)
-      : [])
-      storeServicePassword(tx, node, password);
+    if (findClusterServiceAccount(tx.world)?.id === account.id)
+      for (const node of listClusterNodes(tx.world)) storeServicePassword(tx, node, deleted.account.password);
     tx.emit('account.restored', account.id, { account: account.name });
   },
 };
