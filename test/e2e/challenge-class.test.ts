@@ -120,7 +120,7 @@ it('a trainee who practices after a challenge has closed is not promised its poi
 });
 
 it('the editor keeps a copy of a challenge valid, and offers no other condition', async () => {
-  const page = await sharedGamePage('#/course');
+  const page = await sharedGamePage('#/course/library');
   await openEditor(page, SMALL_CHALLENGE);
   await page.getByText('This level is a design challenge.').waitFor();
   await page.getByRole('textbox', { name: 'Title (English)' }).first().fill('Design for a clinic');

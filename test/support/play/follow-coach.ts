@@ -29,8 +29,9 @@ export async function followCoach(page: Page): Promise<string> {
 
 async function followStep(page: Page): Promise<void> {
   const coach = page.getByRole('region', { name: 'Coach' });
-  if (!(await coach.getByRole('button', { name: /Go there|Guide me|Continue/, disabled: false }).isVisible()))
-    return;
+  // Continue appears immediately, and the other buttons follow at the coach's next update.
+  const buttons = coach.getByRole('button', { name: /Go there|Guide me|Continue/, disabled: false });
+  if ((await buttons.count()) !== 1) return;
   await page.keyboard.press('F9');
   await waitForFrames(page);
   await advanceClock(page);
