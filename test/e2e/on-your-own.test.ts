@@ -27,7 +27,8 @@ const titles = Object.values(getBuiltInLevel(LAB).texts.en?.objectives ?? {}).ma
 
 /** Includes the live regions and the labels, which only a screen reader presents. */
 async function listShownTitles(page: Page, wanted = titles): Promise<readonly string[]> {
-  const html = await page.locator('body').innerHTML();
+  // The Undo button names the trainee's own last action, which can read like the step that it began.
+  const html = (await page.locator('body').innerHTML()).replaceAll(/Undo[^"<]*/g, '');
   return wanted.filter((title) => html.includes(title));
 }
 
