@@ -17,13 +17,19 @@ import { isOption, stripQuotes } from '../tokens.ts';
 import { findDirectoryError } from './connection.ts';
 import { inDomain } from './distinguished-names.ts';
 
-const listUserNames = (world: World): readonly string[] =>
-  world.directory.deletedAccounts?.map(({ account }) => account.name) ?? [];
+/** A user and a computer can have the same name. */
+interface Tombstone {
+  readonly name: string;
+  readonly isUser: boolean;
+}
 
-export const listTombstoneNames = (world: World): readonly string[] => [
-  ...listComputerObjects(world).flatMap(({ name, deleted }) => (deleted === true ? [name] : [])),
-  ...listUserNames(world),
+const listTombstones = (world: World): readonly Tombstone[] => [
+  ...listComputerObjects(world).flatMap(({ name, deleted }) => (deleted ? { name, isUser: false } : [])),
+  ...(world.directory.deletedAccounts ?? []).map(({ account }) => ({ name: account.name, isUser: true })),
 ];
+
+export const listTombstoneNames = (world: World): readonly string[] =>
+  listTombstones(world).map(({ name }) => name);
 
 /** Simulates `adrestore [-r] [filter]`, which lists and reanimates deleted computers and users (O-10, O-122). */
 export const adrestore: Program = (call) => {
@@ -35,44 +41,42 @@ export const adrestore: Program = (call) => {
   const error = findDirectoryError(call);
   if (error !== null) return systemErrorResponse(error);
   const text = filter.replaceAll('*', '').toLowerCase();
-  const names = listTombstoneNames(call.world).filter((name) => name.toLowerCase().includes(text));
+  const found = listTombstones(call.world).filter(({ name }) => name.toLowerCase().includes(text));
   const opening = [systemLine('adrestore.searching'), blankLine];
-  const list = names.flatMap((name) => describeTombstone(call.world, name));
-  const total = systemLine('adrestore.found', { total: names.length });
-  if (names.length === 0) return { opening, output: [total], exitCode: options.length === 0 ? 0 : 8240 };
+  const list = found.flatMap((one) => describeTombstone(call.world, one));
+  const total = systemLine('adrestore.found', { total: found.length });
+  if (found.length === 0) return { opening, output: [total], exitCode: options.length === 0 ? 0 : 8240 };
   if (options.length === 0) return { opening, output: [...list, total, systemLine('adrestore.hint')] };
-  if (call.at.isUnattended === true) return { ...restore(call.world, names), opening: [...opening, ...list] };
-  return { ...askAboutFirst(call, names), opening };
+  if (call.at.isUnattended === true) return { ...restore(found), opening: [...opening, ...list] };
+  return { ...askAboutFirst(call, found), opening };
 };
 
-function describeTombstone(world: World, name: string): readonly PromptOutputItem[] {
+function describeTombstone(world: World, { name, isUser }: Tombstone): readonly PromptOutputItem[] {
   const digits = [0, 1, 2, 3].map((part) => hashOf(`${name}:${part}`).slice(0, 8)).join('');
   const guid = digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   return [
     `cn: ${name}`,
     `DEL:${guid}`,
     `distinguishedName: ${inDomain(world, `CN=${name}\\0ADEL:${guid},CN=Deleted Objects`)}`,
-    `lastKnownParent: ${inDomain(world, listUserNames(world).includes(name) ? 'CN=Users' : 'CN=Computers')}`,
+    `lastKnownParent: ${inDomain(world, isUser ? 'CN=Users' : 'CN=Computers')}`,
     '',
   ].map(rawLine);
 }
 
-function restore(world: World, names: readonly string[]): ProgramResponse {
-  const isUser = (name: string) => listUserNames(world).includes(name);
-  return commandResponse({
-    commands: names.map((name) =>
-      isUser(name)
-        ? { type: 'restoreUser', name }
-        : { type: 'changeComputerObject', name, action: 'reanimate' },
+const restore = (tombstones: readonly Tombstone[]): ProgramResponse =>
+  commandResponse({
+    commands: tombstones.map(({ name, isUser }) =>
+      isUser ? { type: 'restoreUser', name } : { type: 'changeComputerObject', name, action: 'reanimate' },
     ),
     getOutput: () =>
-      names.map((name) => systemLine(`adrestore.${isUser(name) ? 'restoredUser' : 'restored'}`, { name })),
+      tombstones.map(({ name, isUser }) =>
+        systemLine(`adrestore.${isUser ? 'restoredUser' : 'restored'}`, { name }),
+      ),
   });
-}
 
 /** Offers to restore the first object, and then continues with the others. */
-function askAboutFirst(call: ProgramCall, [name, ...others]: readonly string[]): ProgramResponse {
-  if (name === undefined) return {};
+function askAboutFirst(call: ProgramCall, [first, ...others]: readonly Tombstone[]): ProgramResponse {
+  if (first === undefined) return {};
   const readLine: Program = (answer) => {
     const isConfirmed = parseAnswer(answer.rest);
     if (isConfirmed === null) return { interactive };
@@ -80,7 +84,7 @@ function askAboutFirst(call: ProgramCall, [name, ...others]: readonly string[]):
     if (!isConfirmed) return next;
     const error = findDirectoryError(answer);
     if (error !== null) return systemErrorResponse(error);
-    const restored = restore(answer.world, [name]);
+    const restored = restore([first]);
     return {
       ...next,
       ...restored,
@@ -91,5 +95,5 @@ function askAboutFirst(call: ProgramCall, [name, ...others]: readonly string[]):
     };
   };
   const interactive = { prompt: `${call.reader.text('prompt-system:adrestore.question', {})} `, readLine };
-  return { output: describeTombstone(call.world, name), interactive };
+  return { output: describeTombstone(call.world, first), interactive };
 }

@@ -178,3 +178,17 @@ test('a deleted user is found and restored from the Recycle Bin', () => {
   expect(type('dsquery user -name helper')).toContain('CN=helper');
   expect(type('dsquery user -disabled')).not.toContain('CN=helper');
 });
+
+test('a deleted computer is restored although a deleted user has its name', () => {
+  const { type } = openPowerShell({ createAccount: 'apps' });
+  const computer = '"CN=apps,CN=Computers,DC=corp,DC=example"';
+  type(
+    `dsadd computer ${computer}`,
+    `dsrm ${computer} -noprompt`,
+    'dsrm "CN=apps,CN=Users,DC=corp,DC=example" -noprompt',
+  );
+  const deleted = "Get-ADObject -Filter 'isDeleted -eq $true' -IncludeDeletedObjects";
+  expect(type(`(${deleted}).ObjectClass`)).toBe('computer\nuser');
+  type(`${deleted} | ? ObjectClass -eq computer | Restore-ADObject`);
+  expect(type(`(${deleted}).ObjectClass`)).toBe('user');
+});

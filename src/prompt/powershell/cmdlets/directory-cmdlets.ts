@@ -5,6 +5,7 @@ import { requireValue } from '../binding.ts';
 import type { Change, CmdletCall, CmdletSpec, PipelineData } from '../cmdlet-spec.ts';
 import { createError, notSimulated, toRejectionError } from '../messages.ts';
 import { toText } from '../values/convert.ts';
+import { readProperty } from '../values/members.ts';
 import { isLike } from '../values/patterns.ts';
 import { createObject } from '../values/values.ts';
 
@@ -65,9 +66,10 @@ function restoreObjects(call: CmdletCall): Change {
   connectToDirectory(call);
   return {
     operations: call.input.map((object) => ({
-      command: call.world.directory.deletedAccounts?.some(({ account }) => account.name === toText(object))
-        ? { type: 'restoreUser', name: toText(object) }
-        : { type: 'changeComputerObject', name: toText(object), action: 'restore' },
+      command:
+        readProperty(call.world, object, 'ObjectClass') === 'user'
+          ? { type: 'restoreUser', name: toText(object) }
+          : { type: 'changeComputerObject', name: toText(object), action: 'restore' },
     })),
   };
 }
