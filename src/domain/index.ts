@@ -229,7 +229,7 @@ export { faultKinds, faultSpecs, findAffectedObjectName } from './run/faults/fau
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
-export { forecastDowntime, isBackgroundEvent, type LossInterval } from './run/forecast.ts';
+export { forecastDowntime, isBackgroundEvent, isFutileAttempt, type LossInterval } from './run/forecast.ts';
 export type { ColleagueAction, DelayedTrigger, FlappingCycle, Objective } from './run/goal.ts';
 export type { IntroducedWeakness } from './run/handover/handover.ts';
 export {

@@ -148,7 +148,7 @@ export function settleCluster(tx: Tx): void {
     settleWitness(tx);
   }
   if (listAgreedMemberIds(tx.world).length > 0) {
-    settleQuorum(tx);
+    if (!tx.changedOnlyCharts('resource', 'group')) settleQuorum(tx);
     settleHealth(tx);
   }
 }

@@ -41,11 +41,15 @@ export function isHostSaturated(world: World, evs: ExchangeVirtualServer): boole
   const { connectionLimit, cpuAtLimit, cpuIdle, cpuJob, cpuSaturated } = serverLoadParameters;
   const node = world.entities.node[world.entities.group[evs.group]?.owner ?? 'node:'];
   if (node === undefined) return false;
+  const isSaturatedBy = (users: number): boolean => {
+    if (users <= connectionLimit) return false;
+    const jobs = runningJobs(world, node).map(({ jobKind }) => cpuJob[jobKind]);
+    const load = (sum(Object.values(cpuAtLimit)) * users) / connectionLimit;
+    return load + sum([...Object.values(cpuIdle), ...jobs]) >= cpuSaturated;
+  };
   // This runs after every event, and counting connected users is much slower than counting all of them.
-  if (sum(listEvsOnNode(world, node.id).map(({ users }) => users)) <= connectionLimit) return false;
-  const users = sum(listEvsUserCountsOnNode(world, node.id).map(({ connected }) => connected));
-  const jobs = runningJobs(world, node).map(({ jobKind }) => cpuJob[jobKind]);
-  const cpu =
-    (sum(Object.values(cpuAtLimit)) * users) / connectionLimit + sum([...Object.values(cpuIdle), ...jobs]);
-  return users > connectionLimit && cpu >= cpuSaturated;
+  return (
+    isSaturatedBy(sum(listEvsOnNode(world, node.id).map(({ users }) => users))) &&
+    isSaturatedBy(sum(listEvsUserCountsOnNode(world, node.id).map(({ connected }) => connected)))
+  );
 }

@@ -1,10 +1,15 @@
 import { minutes, type QueueItem } from '#kernel';
+import { quorumResource } from '../cluster/members.ts';
+import { listDirectDependents } from '../cluster/resources/resources.ts';
+import { resourceIdFromChartId } from '../cluster/states.ts';
+import { groupChartId } from '../core/charts.ts';
 import { getGenerationRules } from '../core/generation.ts';
-import type { EvsId, ServiceId } from '../core/ids.ts';
+import type { EvsId, GroupId, ServiceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import { updateWorld } from '../core/update-world.ts';
 import type { World } from '../core/world.ts';
 import { isDirectoryOutageSteady, projectDirectoryOutage } from '../exchange/directory-outage.ts';
+import { hasStoragePath } from '../windows/storage.ts';
 import { getLossWeightedUserCount } from './downtime.ts';
 import { getServiceImpact, listScoredServices } from './services/services.ts';
 
@@ -31,6 +36,36 @@ export function isBackgroundEvent(world: World, item: QueueItem): boolean {
   if (item.to !== 'directory') return isRoutine(item) || isRepeatedRetry(world, item);
   const evs = world.entities.evs[item.event.evs as EvsId];
   return evs === undefined || isDirectoryOutageSteady(world, evs);
+}
+
+/** Whether the group's resources depend on a disk that no node can reach. */
+const hasLostDisk = (world: World, group: GroupId): boolean =>
+  rows(world, 'resource').some(
+    ({ id, group: owner, parameters: { disk } }) =>
+      owner === group &&
+      disk !== undefined &&
+      listDirectDependents(world, id).length > 0 &&
+      rows(world, 'node').every((node) => !hasStoragePath(world, node.id, disk)),
+  );
+
+function findRecipientGroup(world: World, { to }: QueueItem): GroupId | undefined {
+  if (to.startsWith('resource:')) return world.entities.resource[resourceIdFromChartId(to)]?.group;
+  return rows(world, 'group').find(({ id }) => groupChartId(id) === to)?.id;
+}
+
+/**
+ * Whether a queued event belongs to the restarts and failovers of a group that has lost a disk, and can no longer
+ * change the downtime. The group that holds the quorum can affect every service, and any other only its own.
+ */
+export function isFutileAttempt(world: World, item: QueueItem): boolean {
+  const group = findRecipientGroup(world, item);
+  if (group === undefined || !hasLostDisk(world, group)) return false;
+  return listScoredServices(world)
+    .filter((service) => group === service.group || group === quorumResource(world)?.group)
+    .every(
+      (service) =>
+        world.ledger.open[service.id]?.users === service.users && hasLostDisk(world, service.group),
+    );
 }
 
 function forecastService(world: World, id: ServiceId, until: number): readonly LossInterval[] {

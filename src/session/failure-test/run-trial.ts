@@ -4,6 +4,7 @@ import {
   executeCommand,
   forecastDowntime,
   isBackgroundEvent,
+  isFutileAttempt,
   type LossInterval,
   type World,
 } from '#domain';
@@ -62,19 +63,25 @@ export function injectFailure(fork: World, { fault, target }: Failure, own?: Cop
   return world;
 }
 
-/** Delivers events until `until`, or until the only events left are those that repeat without effect. */
-export function simulateAftermath(start: World, until: number, own = new CopyOnWriteTables()): World {
+/**
+ * Delivers events until `until`, or until the only events left are those that repeat without effect, or that the
+ * caller has no interest in.
+ */
+export function simulateAftermath(
+  start: World,
+  until: number,
+  own = new CopyOnWriteTables(),
+  isIgnored: (world: World, item: QueueItem) => boolean = () => false,
+): World {
   const futileAfterMs = FUTILE_RESTART_INTERVALS * start.timing.serviceRestartMs;
   let world = start;
   let activeUntil = world.now;
   for (let step = 0; step < MAX_STEPS; step++) {
-    const current = world;
     const [next] = world.queue;
-    if (next === undefined || next.at > until) break;
-    const isDue = (item: QueueItem): boolean => item.at <= until && !isBackgroundEvent(current, item);
-    const isActive = world.queue.some((item) => !isServiceRestart(item) && isDue(item));
-    if (isActive) activeUntil = next.at;
-    else if (world.now - activeUntil > futileAfterMs || !world.queue.some(isDue)) break;
+    const due = world.queue.filter((item) => item.at <= until && !isBackgroundEvent(world, item));
+    if (next === undefined || due.every((item) => isIgnored(world, item))) break;
+    if (!due.every(isServiceRestart)) activeUntil = next.at;
+    else if (world.now - activeUntil > futileAfterMs) break;
     world = advanceWorldTo(world, next.at, own);
   }
   return world;
@@ -101,7 +108,7 @@ function summarize(
 export function runTrial(fork: World, failure: Failure, limitMs: number): Trial {
   const until = ms(fork.now + Math.round(limitMs));
   const own = new CopyOnWriteTables();
-  const world = simulateAftermath(injectFailure(fork, failure, own), until, own);
+  const world = simulateAftermath(injectFailure(fork, failure, own), until, own, isFutileAttempt);
   const forecast = forecastDowntime(world, until);
   const intervals = [...world.ledger.entries, ...forecast];
   const outages = listServices(world).flatMap(({ id, name }) => {
