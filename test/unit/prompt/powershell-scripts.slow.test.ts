@@ -114,3 +114,17 @@ test('random input neither throws nor hangs, and runs nothing unless it parses',
   });
   await fc.assert(property, { seed: 1, numRuns: 5_000 });
 });
+
+test.each([
+  ['$a = @(); foreach ($i in 1..50000) { $a += $i }; $a.Count', '50000'],
+  ["$s = ''; foreach ($i in 1..50000) { $s += 'abcde' }; $s.Length", '250000'],
+  ['$h = [ordered]@{}; foreach ($i in 1..20000) { $h["k$i"] = $i; $x = $h["k$i"] }; $x', '20000'],
+  ['$a = @(); $a += 1; $b = $a; $a += 2; "$b/$a"', '1/1 2'],
+  ['$a = @(); $a += 1; $b = ($a += 2); $a += 3; "$b/$a"', '1 2/1 2 3'],
+  ['$a = @(); $a += 1; $a += $a; $a += , $a; "$($a.Count)/$($a[2].Count)"', '3/2'],
+  ['$a = @(); $a += 1; function f { $a += 2 }; f; "$a"', '1'],
+  ['$a = @(); $a += 1; function f { $script:a += 2 }; f; "$a"', '1 2'],
+  ['$a = @(); $a += 1; $a += 2; foreach ($i in $a) { $a += $i }; "$a"', '1 2 1 2'],
+])('appending stays within the step limit, and changes no other reference: %s', (line, expected) => {
+  expect(openPowerShell().type(line)).toBe(expected);
+});

@@ -100,7 +100,7 @@ function* evaluateIndex(
 ): Task<Value | undefined> {
   const [value = null, key = null] = yield* evaluateAll(context, [node.target, node.index]);
   // An ordered table is searched for a position.
-  spendOn(context, key, isKind(value, 'hash') && value.isOrdered ? value : null);
+  spendOn(context, key, isKind(value, 'hash') && value.isOrdered && typeof key !== 'string' ? value : null);
   return readIndex(value, key);
 }
 
@@ -120,12 +120,14 @@ export function* evaluateOperand(context: Context, node: Expression): Task<Value
 export function operate(context: Context, operator: string, left: Value, operand: Value | undefined): Value {
   // A command without output adds no element to an array.
   const right = operand === undefined && operator === '+' && Array.isArray(left) ? [] : (operand ?? null);
-  spendOn(context, left, right);
+  // The engine links two strings without reading the first one.
+  const isAppend = operator === '+' && typeof left === 'string';
+  spendOn(context, isAppend ? null : left, right);
   checkOperands(context.runtime, operator, left, right);
   const result = applyOperator(operator, left, right, context.runtime.spend, (groups) =>
     context.scope.set('Matches', groups),
   );
-  spendOn(context, result);
+  if (!isAppend) spendOn(context, result);
   return result;
 }
 

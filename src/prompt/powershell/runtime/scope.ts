@@ -1,6 +1,6 @@
 import type { Block } from '../syntax/ast.ts';
 import { convertTo } from '../values/convert.ts';
-import type { Value } from '../values/values.ts';
+import { checkLength, type Value } from '../values/values.ts';
 
 interface Variable {
   /** Undefined after the assignment of a command that had no output. */
@@ -14,6 +14,8 @@ export class Scope {
   readonly isScript: boolean;
   private variables = new Map<string, Variable>();
   private functions = new Map<string, Block>();
+  /** The arrays that nothing has read since `append` created them, so that nothing else refers to them. */
+  private readonly unread = new WeakSet<Value[]>();
 
   constructor(parent?: Scope, isScript = parent === undefined) {
     this.parent = parent;
@@ -43,6 +45,7 @@ export class Scope {
 
   getOwn(name: string): Value | undefined {
     const variable = this.variables.get(name.toLowerCase());
+    if (Array.isArray(variable?.value)) this.unread.delete(variable.value);
     return variable && (variable.value ?? null);
   }
 
@@ -61,6 +64,21 @@ export class Scope {
           : convertTo(type, value ?? null),
       type,
     });
+  }
+
+  /**
+   * Appends to an untyped array of this scope, and copies it only if something else can refer to it. Returns
+   * the number of elements written, or null if the variable is not such an array.
+   */
+  append(name: string, items: readonly Value[]): number | null {
+    const { value, type } = this.variables.get(name.toLowerCase()) ?? {};
+    if (!Array.isArray(value) || type !== undefined) return null;
+    checkLength(value.length + items.length);
+    const array = this.unread.has(value) ? value : [...value];
+    for (const item of items) array.push(item);
+    this.set(name, array);
+    this.unread.add(array);
+    return array === value ? items.length : array.length;
   }
 
   listValues(): readonly Value[] {

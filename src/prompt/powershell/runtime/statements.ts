@@ -17,21 +17,26 @@ import {
 import { assign, descend, evaluate, evaluateOperand, operate } from './expressions.ts';
 import { runPipeline } from './pipelines.ts';
 import { Interruption, type Task, type Work } from './runtime.ts';
+import { appendToVariable } from './variables.ts';
 
 type Node<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 
 function* runAssignment(
   context: Context,
   { target, operator, value: statement }: Node<'assignment'>,
+  isResultUsed = false,
 ): Task<Value | undefined> {
   const right = yield* evaluateOutput(context, statement);
+  const canAppend = operator === '+' && target.kind === 'variable' && !isResultUsed;
+  if (canAppend && appendToVariable(context, target, right === undefined ? [] : toList(right)))
+    return undefined;
   const value = operator === '' ? right : operate(context, operator, yield* evaluate(context, target), right);
   yield* assign(context, target, value);
   return value;
 }
 
 export function* evaluateOutput(context: Context, statement: Statement): Task<Value | undefined> {
-  if (statement.kind === 'assignment') return yield* runAssignment(context, statement);
+  if (statement.kind === 'assignment') return yield* runAssignment(context, statement, true);
   const isExpression =
     statement.kind === 'pipeline' && statement.commands.length + statement.sourceRedirections.length === 0;
   if (isExpression && statement.source !== undefined)

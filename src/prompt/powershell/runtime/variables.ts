@@ -90,3 +90,15 @@ export function writeVariable(
     };
   } else if (!/^null$/i.test(name)) selectScope(context, variable).set(name, value, type);
 }
+
+/** Runs `+=` on an array variable in time proportional to the added elements. Returns false for any other variable. */
+export function appendToVariable(
+  context: Context,
+  variable: VariableExpression,
+  items: readonly Value[],
+): boolean {
+  if (variable.scope === 'env' || variable.scope === 'using' || /^error$/i.test(variable.name)) return false;
+  const written = selectScope(context, variable).append(variable.name, items);
+  context.runtime.spend((written ?? 0) / 25);
+  return written !== null;
+}

@@ -84,7 +84,11 @@ const filters = new Map<string, Test>([
 function add(left: Value, right: Value): Value {
   if (left === null) return right;
   if (isKind(left, 'enum')) throw notSimulated(`[${left.type}] +`);
-  if (typeof left === 'string') return joinTexts([left, toText(right)], '');
+  if (typeof left === 'string') {
+    const text = toText(right);
+    checkLength(left.length + text.length);
+    return left + text;
+  }
   if (Array.isArray(left)) {
     checkLength(left.length + toList(right).length);
     return left.concat(toList(right));
