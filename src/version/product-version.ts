@@ -9,7 +9,7 @@ export interface ProductVersion {
 
 export const productVersion: ProductVersion = {
   // A test keeps this equal to the version in package.json.
-  version: '1.1.0',
+  version: '1.2.0',
   build: typeof BUNDLED_BUILD_ID === 'string' ? BUNDLED_BUILD_ID : 'source',
 };
 
