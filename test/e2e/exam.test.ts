@@ -9,7 +9,7 @@ import { runSimCli } from '../../src/cli/run.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { menuButton, setSpeed } from '../support/play/controls.ts';
-import { enterCorrectAnswer, findDisplayedQuestion, waitForPictures } from '../support/question-page.ts';
+import { enterCorrectAnswer, findDisplayedQuestion } from '../support/question-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
@@ -49,7 +49,6 @@ it('passing an exam by keyboard earns a certificate', async () => {
   // 15 out of 16 is 0.9375, and the passing threshold is 0.65.
   await page.getByText('946 out of 1000 points').waitFor();
   expect(await page.getByText('Not answered').count()).toBe(1);
-  await waitForPictures(page);
   await page.getByRole('checkbox', { name: 'Show only tasks where you lost points (1)' }).press('Space');
   expect(await page.getByText(/^Task \d+$/).allTextContents()).toEqual(['Task 2']);
   const keys = page.locator('.exam-review [data-state]');

@@ -66,8 +66,6 @@ async function startBesidePractice(page: Page, pin: string): Promise<Locator> {
 async function answerOne(page: Page): Promise<void> {
   const options = page.locator('.question-option input');
   while ((await options.count()) === 0) await button(page, 'Next').press('Enter');
-  // An exhibit opens real menus while it is drawn, which takes the keyboard focus.
-  await page.locator('.hot-picture[data-drawn=false]').waitFor({ state: 'detached' });
   await options.first().press('Space');
   await expect.poll(() => options.first().isChecked()).toBe(true);
 }
@@ -92,7 +90,6 @@ async function takeExam(pin: string, index: number): Promise<Candidate> {
   return candidate;
 }
 
-/** A hot-area question opens real menus while its picture is drawn, which takes the keyboard focus. */
 async function untilReviewIsDrawn(page: Page, result: HostedExamResult): Promise<void> {
   const pictures = result.items.filter(
     ({ kind, exhibit }) => kind === 'hotArea' || exhibit?.kind === 'console',

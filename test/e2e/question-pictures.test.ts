@@ -20,13 +20,15 @@ beforeAll(async () => {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync('.question-stem { margin-block-end: 5000px }');
     document.adoptedStyleSheets = [sheet];
+    window.focusedMenus = 0;
+    document.addEventListener('focusin', ({ target }) => target.closest('.c-popover') && focusedMenus++, true);
   }`);
 });
 
 afterAll(() => page.context().close());
 
 it.each(pictured.map((item) => [item.id, item] as const))(
-  'draws the picture of %s without scrolling the page',
+  'draws the picture of %s without scrolling the page or taking the focus',
   async (id, { kind, options, exhibit }) => {
     const earlierProblems = pageProblems(page).length;
     const problems = () => pageProblems(page).slice(earlierProblems);
@@ -46,6 +48,17 @@ it.each(pictured.map((item) => [item.id, item] as const))(
       .locator('.hot-spot')
       .evaluateAll((spots) => spots.map((spot) => Math.min(spot.clientWidth, spot.clientHeight)));
     expect(sizes.filter((size) => size >= 8)).toHaveLength(kind === 'hotArea' ? options.length : 0);
-    expect(await page.evaluate('scrollY')).toBe(0);
+    expect(await page.evaluate('({ scrollY, focusedMenus })')).toEqual({ scrollY: 0, focusedMenus: 0 });
   },
 );
+
+it('draws a picture with open menus while the page is being scrolled', async () => {
+  await page.evaluate('window.scrolling = setInterval(() => scrollBy(0, 3), 4)');
+  await page.goto(`${inject('baseUrl')}#/practice/question/293-patch-host-during-business-hours`);
+  const command = page.locator('.hot-menus .c-menu-item', { hasText: 'Drainstop' });
+  const spot = page.getByRole('button', { name: 'Drainstop', exact: true });
+  await spot.waitFor();
+  await page.evaluate('clearInterval(scrolling)');
+  const [drawn, outlined] = [await command.boundingBox(), await spot.boundingBox()];
+  expect(outlined?.y).toBeCloseTo(drawn?.y ?? Number.NaN, -0.5);
+});

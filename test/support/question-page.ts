@@ -27,9 +27,3 @@ export async function enterCorrectAnswer(page: Page, { kind, options, text }: Ex
     } else if (isRight || kind === 'sequence') await page.locator(`input[value="${id}"]`).press('Space');
   }
 }
-
-/** Waits until every console picture is drawn. Drawing can open menus, which take the keyboard focus. */
-export async function waitForPictures(page: Page): Promise<void> {
-  const loading = page.locator('.question [role=status]').filter({ hasText: /^Loading/ });
-  await expect.poll(() => loading.count(), { timeout: 120_000 }).toBe(0);
-}

@@ -34,9 +34,10 @@ function resolveLabel(name: string): string {
 /** Navigates a console to the view that a question needs by simulating a trainee's clicks. */
 export async function navigateConsole(root: HTMLElement, actions: HotAreaScreenSpec['open']): Promise<void> {
   for (const action of actions) {
-    if ('press' in action) press(await waitForControl(() => findControl(root, action.press), action.press));
+    if ('press' in action)
+      (await waitForControl(() => findControl(root, action.press), action.press)).click();
     else if ('open' in action)
-      press(await waitForControl(() => findRows(root, action.open).at(-1), action.open));
+      (await waitForControl(() => findRows(root, action.open).at(-1), action.open)).click();
     else simulateRowSelection(await waitForControl(() => findRows(root, action.select)[0], action.select));
     await nextFrame();
   }
@@ -58,22 +59,17 @@ export async function waitForControl(
 }
 
 /** Waits until no element matches the selector. Returns without an error on timeout. */
-export async function waitForRemoval(selector: string): Promise<void> {
+export async function waitForRemoval(root: HTMLElement, selector: string): Promise<void> {
   const until = performance.now() + TIMEOUT_MS;
-  while (document.querySelector(selector) !== null && performance.now() < until) await nextFrame();
+  while (root.querySelector(selector) !== null && performance.now() < until) await nextFrame();
 }
 
 const nextFrame = () => new Promise<void>((resolve) => setTimeout(resolve, 16));
 
-function press(element: HTMLElement): void {
-  element.focus();
-  element.click();
-}
-
 /** Finds a control by its label in an open menu or the topmost window. */
 export function findControl(root: HTMLElement, name: string): HTMLElement | undefined {
   const label = resolveLabel(name);
-  const roots = [...document.querySelectorAll<HTMLElement>('.c-popover'), root];
+  const roots = [...root.querySelectorAll<HTMLElement>('.c-popover'), root];
   for (const [selector, outlined] of CONTROLS)
     for (const container of roots) {
       const found = [...container.querySelectorAll<HTMLElement>(selector)].find(

@@ -1,4 +1,5 @@
 import { Suspense, useEffect, useRef, useState } from 'react';
+import { UNSAFE_PortalProvider } from 'react-aria';
 import { useTranslation } from 'react-i18next';
 import type { ExamQuestion, HotAreaScreenSpec } from '#exam';
 import type { ConsoleId } from '#levels';
@@ -42,15 +43,19 @@ export function ConsolePicture({ screen, options = [], widthPx, onDrawn }: Pictu
   const [problem, setProblem] = useState<Error | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: callers change the key to redraw
   useEffect(() => {
-    if (session === null) return;
+    if (session === null || root.current === null || menus.current === null) return;
     let isActive = true;
-    enqueue(async () => {
-      if (!isActive || root.current === null || menus.current === null) return;
-      const spots = await prepareHotspots(root.current, menus.current, options, screen);
-      if (!isActive) return;
-      onDrawn?.(spots);
-      setDrawn(true);
-    }).catch((error: unknown) => isActive && setProblem(error as Error));
+    // React Aria closes a menu when the page scrolls.
+    const holdScroll = (event: Event) => event.stopImmediatePropagation();
+    window.addEventListener('scroll', holdScroll, true);
+    prepareHotspots(root.current, menus.current, options, screen)
+      .then((spots) => {
+        if (!isActive) return;
+        onDrawn?.(spots);
+        setDrawn(true);
+      })
+      .catch((error: unknown) => isActive && setProblem(error as Error))
+      .finally(() => window.removeEventListener('scroll', holdScroll, true));
     return () => {
       isActive = false;
       onDrawn?.([]);
@@ -69,7 +74,10 @@ export function ConsolePicture({ screen, options = [], widthPx, onDrawn }: Pictu
       >
         {session !== null && (
           <Suspense>
-            <ServerDesktop session={session} node={screen.node} tools={toolsOf(session)} />
+            {/* Inside the inert picture, a menu cannot take the focus. */}
+            <UNSAFE_PortalProvider getContainer={() => root.current}>
+              <ServerDesktop session={session} node={screen.node} tools={toolsOf(session)} />
+            </UNSAFE_PortalProvider>
           </Suspense>
         )}
       </div>
@@ -89,21 +97,6 @@ async function createConsoleSession(screen: HotAreaScreenSpec): Promise<Session>
 
 const toolsOf = ({ level }: Session) => level.tools;
 
-/** Matches an open menu, but not the copy of a menu in another picture on the page. */
-const LIVE_MENU = '.c-popover:not(.hot-menus *)';
-
-let queue: Promise<unknown> = Promise.resolve();
-
-/**
- * Queues a rendering task so that only one console renders at a time. Menus open outside their console's
- * element and could otherwise be mixed up.
- */
-function enqueue(task: () => Promise<void>): Promise<void> {
-  const result = queue.then(task);
-  queue = result.catch(() => {});
-  return result;
-}
-
 /**
  * Opens the required dialogs and menus, and measures each option's control. Menus are replaced with static
  * copies, because real ones would close on the next click.
@@ -114,7 +107,6 @@ async function prepareHotspots(
   options: ExamQuestion['options'],
   { open }: HotAreaScreenSpec,
 ): Promise<readonly Hotspot[]> {
-  const focused = document.activeElement;
   await navigateConsole(root, open);
   const corner = root.getBoundingClientRect();
   const boundsOf = (element: HTMLElement): PixelBounds => {
@@ -127,7 +119,7 @@ async function prepareHotspots(
   const spots: Hotspot[] = [];
   for (const { id, at = '' } of options)
     spots.push({ id, ...boundsOf(await waitForControl(() => findControl(root, at), at)) });
-  const popovers = [...document.querySelectorAll<HTMLElement>(LIVE_MENU)];
+  const popovers = [...root.querySelectorAll<HTMLElement>('.c-popover')];
   for (const popover of popovers) {
     const picture = popover.cloneNode(true) as HTMLElement;
     const { left, top, width } = boundsOf(popover);
@@ -141,9 +133,6 @@ async function prepareHotspots(
     popover
       .querySelector('[role=menu]')
       ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
-  // Closing a menu moves focus, so wait for it to close before restoring focus.
-  await waitForRemoval(LIVE_MENU);
-  const hasLostFocus = document.activeElement === document.body;
-  if (hasLostFocus && focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+  await waitForRemoval(root, '.c-popover');
   return spots.toSorted((a, b) => a.top - b.top || a.left - b.left);
 }
