@@ -53,6 +53,7 @@ it.each(pictured.map((item) => [item.id, item] as const))(
 );
 
 it('draws a picture with open menus while the page is being scrolled', async () => {
+  await page.goto(`${inject('baseUrl')}#/practice`);
   await page.evaluate('window.scrolling = setInterval(() => scrollBy(0, 3), 4)');
   await page.goto(`${inject('baseUrl')}#/practice/question/293-patch-host-during-business-hours`);
   const command = page.locator('.hot-menus .c-menu-item', { hasText: 'Drainstop' });
@@ -61,4 +62,13 @@ it('draws a picture with open menus while the page is being scrolled', async () 
   await page.evaluate('clearInterval(scrolling)');
   const [drawn, outlined] = [await command.boundingBox(), await spot.boundingBox()];
   expect(outlined?.y).toBeCloseTo(drawn?.y ?? Number.NaN, -0.5);
+});
+
+it('keeps the options of a menu and its submenu apart on a phone', async () => {
+  await page.goto(`${inject('baseUrl')}#/practice`);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${inject('baseUrl')}#/practice/question/293-patch-host-during-business-hours`);
+  const boxOf = (name: string) => page.getByRole('button', { name, exact: true }).boundingBox();
+  const [inMenu, inSubmenu] = [await boxOf('Delete Host'), await boxOf('Stop')];
+  expect(inSubmenu?.y).toBeGreaterThan((inMenu?.y ?? Number.NaN) + (inMenu?.height ?? 0));
 });

@@ -116,10 +116,16 @@ async function prepareHotspots(
     const [right, bottom] = [Math.min(box.right, corner.right), Math.min(box.bottom, corner.bottom)];
     return { left, top, width: right - corner.left - left, height: bottom - corner.top - top };
   };
+  const popovers = [...root.querySelectorAll<HTMLElement>('.c-popover')];
+  // On a narrow screen, a submenu opens over its menu, where it would cover options.
+  for (const [index, submenu] of popovers.slice(1).entries())
+    if (submenu.dataset['placement'] === 'bottom') {
+      const { top, height } = boundsOf(popovers[index] ?? submenu);
+      submenu.style.translate = `0 ${top + height - boundsOf(submenu).top}px`;
+    }
   const spots: Hotspot[] = [];
   for (const { id, at = '' } of options)
     spots.push({ id, ...boundsOf(await waitForControl(() => findControl(root, at), at)) });
-  const popovers = [...root.querySelectorAll<HTMLElement>('.c-popover')];
   for (const popover of popovers) {
     const picture = popover.cloneNode(true) as HTMLElement;
     const { left, top, width } = boundsOf(popover);
