@@ -3,6 +3,7 @@ import {
   createTextLineSchema,
   logEntrySchema,
   MAX_DISPLAY_NAME_LENGTH,
+  MAX_RETENTION_DAYS,
   MAX_TEXT_LENGTH,
   requestIdSchema,
   rulesVersionFields,
@@ -49,7 +50,7 @@ export const newExamSessionSchema = z.strictObject({
   until: count,
   password: z.string().check(z.maxLength(100)),
   draw: z.enum(['same', 'own']),
-  keptDays: z.int().check(z.minimum(1), z.maximum(3660)),
+  keptDays: z.int().check(z.minimum(1), z.maximum(MAX_RETENTION_DAYS)),
   holdReview: z.exactOptional(z.boolean()),
   requestId: requestIdSchema,
 } satisfies Record<keyof ExamSessionSettings | 'requestId', z.ZodMiniType>);

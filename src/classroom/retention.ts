@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { DAY_MS } from '#kernel';
 import type { ClassRecord } from './class-record.ts';
 
-export const MAX_RETENTION_DAYS = 3650;
+export const MAX_RETENTION_DAYS = 3660;
 const DEFAULT_RETENTION_MS = 30 * DAY_MS;
 /** How long before the expiration date the owner is warned, if the server deletes what has expired. */
 const WARNING_PERIOD_MS = 14 * DAY_MS;

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import {
   formatObjectiveCoverageTable,
@@ -25,7 +25,9 @@ import {
   readBuiltInQuestions,
   readCustomExamContent,
   readCustomObjectives,
+  readCustomQuestionBank,
   readExamObjectives,
+  readQuestionBank,
   readQuestionFile,
   selectRetiredQuestionsFor,
   toExamQuestion,
@@ -56,7 +58,8 @@ interface Banks {
 const PROGRESS_STEP = 100;
 
 /**
- * Runs `sim items`, which validates all questions and exams, or only the questions in the specified files.
+ * Runs `sim items`, which validates all questions and exams, or only the questions in the specified files
+ * and the data folder's exams.
  * Returns 0 on success, 1 if an answer key is wrong or built-in content misses the quality standard, or 2 if a
  * file is invalid.
  */
@@ -73,7 +76,7 @@ export async function runValidateQuestionsCommand(
     });
   const objectives = readAllObjectives(data);
   if (!objectives.ok) return reportLevelErrors(output, objectives.error);
-  const read = readQuestions(files, data, objectives.value);
+  const read = readQuestions(files, options, objectives.value);
   if (!read.ok) return reportLevelErrors(output, read.error);
   const questions = read.value.filter(({ item }) => only === undefined || item.id === only);
   if (only !== undefined && questions.length === 0)
@@ -101,13 +104,16 @@ export async function runValidateQuestionsCommand(
   if (sourceOnly > 0) output.line(`Questions without "given", whose keys were not simulated: ${sourceOnly}.`);
   if (qualityErrors.length + missed > 0) output.line(`Quality errors: ${qualityErrors.length + missed}.`);
   output.line(`Questions checked: ${questions.length}. Answer key errors: ${keyErrors.length}.`);
+  const exams =
+    banks.value === null && data !== undefined ? readCustomQuestionBank(readQuestionBank(), data) : ok(null);
+  if (!exams.ok) return reportLevelErrors(output, exams.error);
   return keyErrors.length + qualityErrors.length + missed === 0 ? exitCodes.ok : exitCodes.notWon;
 }
 
 /** Reads the specified files, or all built-in and custom question files if there are none. */
 function readQuestions(
   files: readonly string[],
-  data: string | undefined,
+  { data, only = '' }: ValidateQuestionsOptions,
   objectives: readonly ExamObjective[],
 ): ReadResult<readonly SelectedQuestion[]> {
   const builtIn = new Map<string, QuestionOrigin>([
@@ -115,7 +121,10 @@ function readQuestions(
     ...formNames.map((form) => [getFormFile(form), 'parallelForm'] as const),
     ...listRetiredQuestionFiles().map((path) => [path, 'retired'] as const),
   ]);
-  const all = [...builtIn.keys(), ...(data === undefined ? [] : listCustomQuestionFiles(data))];
+  const all = [
+    ...[...builtIn.keys()].filter((path) => readFileSync(path).includes(only)),
+    ...(data === undefined ? [] : listCustomQuestionFiles(data)),
+  ];
   const questions: SelectedQuestion[] = [];
   const errors: LevelError[] = [];
   for (const path of files.length > 0 ? files : all) {

@@ -1,8 +1,13 @@
 import { readFileSync, statSync } from 'node:fs';
-import { relative, sep } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { decodeText, findNestingError, findSizeError, jsonLimits, type TextFileError } from '#files';
 import { err, type Result } from '#kernel';
 import type { LevelError } from '#levels';
+import { levelsRoot, productRoot } from './product-root.ts';
+
+/** The built-in content is UTF-8, and detecting that would take longer than parsing it. */
+const isBuiltIn = (path: string): boolean =>
+  [levelsRoot, join(productRoot, 'items')].some((folder) => resolve(path).startsWith(folder + sep));
 
 /** Reads a text file in any supported encoding. */
 export function readTextFile(
@@ -11,7 +16,8 @@ export function readTextFile(
 ): Result<string, TextFileError> {
   try {
     const tooLarge = findSizeError(statSync(path).size, limits);
-    return tooLarge === null ? decodeText(readFileSync(path)) : err(tooLarge);
+    if (tooLarge !== null) return err(tooLarge);
+    return decodeText(readFileSync(path), isBuiltIn(path) ? 'utf-8' : undefined);
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     return err({ line: 1, column: 1, code: 'file.unreadable', params: { detail: code } });

@@ -255,7 +255,7 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   await home.getByLabel('Your name').waitFor();
 
   await openCoursePage(instructor, 'Grades');
-  await instructor.getByRole('heading', { name: 'Not begun' }).first().waitFor();
+  await instructor.getByRole('heading', { name: 'Not started' }).first().waitFor();
   await expectClean(instructor, 'gradebook');
   await exportAndLoadArchive(instructor, pin);
   expect(pageProblems(home).filter((problem) => !problem.includes('401'))).toEqual([]);

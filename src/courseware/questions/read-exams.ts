@@ -121,6 +121,7 @@ export function readExam(
       bound: '≥',
       limit: Math.ceil(requiredMinutes),
       found: exam.minutes,
+      cause: 'shortExam',
     });
   return errors.list.length > 0 ? err(errors.list) : ok(exam);
 }

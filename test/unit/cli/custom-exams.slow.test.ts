@@ -88,3 +88,13 @@ it('reports errors in a custom exam and still offers the built-in exams', () => 
   expect(source.exams()).toHaveLength(5);
   expect(lines.join('\n')).toMatch(/ours\.yaml:\d+:\d+: minutes/);
 });
+
+it('checks the custom exams together with a single question', async () => {
+  writeFileSync(
+    join(folder, 'exams/ours.yaml'),
+    JSON.stringify({ ...exam, tasks: [{ objective: '70-284.storage', items: 12 }] }),
+  );
+  expect(await run('items', '--keys-only', '--only', 'our-question', '--data', folder)).toMatch(
+    /^2 Questions checked: 1[\s\S]*ours\.yaml[\s\S]*Allow at least 6 minutes/,
+  );
+});

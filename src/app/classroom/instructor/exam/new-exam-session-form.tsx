@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { examRoutes } from '#api';
+import { MAX_RETENTION_DAYS } from '#classroom';
 import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
 import { HOUR_MS } from '#kernel';
@@ -98,7 +99,7 @@ function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
       {field('keptDays', {
         type: 'number',
         min: 1,
-        max: 3660,
+        max: MAX_RETENTION_DAYS,
         required: true,
         defaultValue: 365,
         hint: retentionHint,
