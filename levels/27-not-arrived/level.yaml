@@ -119,8 +119,11 @@ twists:
               possibleOwners: []
               dependsOn: [EVS1 IP Address]
               parameters: { networkName: POST, requireDns: false, requireKerberos: false }
-          - { do: { type: onlineResource, resource: EVS1 Old Name } }
-          - { wait: 1m, do: { type: injectFault, fault: duplicateName, target: { kind: resource, resource: EVS1 Old Name } } }
+          - { do: { type: offlineResource, resource: EVS1 System Attendant } }
+          - patience: 10m
+            do: { type: setResourceProperties, resource: EVS1 System Attendant, addDependency: [EVS1 Old Name] }
+          - { do: { type: onlineGroup, group: EVS1 } }
+          - { wait: 10m, do: { type: injectFault, fault: duplicateName, target: { kind: resource, resource: EVS1 Old Name } } }
 
   - draw: 1
     from:

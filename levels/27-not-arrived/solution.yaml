@@ -29,6 +29,9 @@ steps:
       registerInDns: true
       netbios: true
   - { for: hidden-disk, do: { type: setLunMask, disk: 2, nodes: null } }
+  - for: second-name
+    patience: 5m
+    do: { type: setResourceProperties, resource: EVS1 System Attendant, removeDependency: [EVS1 Old Name] }
   - { for: second-name, do: { type: deleteResource, resource: EVS1 Old Name } }
   - { name: online, patience: 5m, do: { type: onlineGroup, group: EVS1 } }
   # Clearing the requirement is a workaround. The DNS server still needs repair.

@@ -52,7 +52,8 @@ twists:
     Durch die LUN-Maskierung im Speichersystem war Datenträger 2 nur für NODE1 sichtbar. NODE2 konnte daher
     nicht auf Disk S zugreifen.
   second-name: >-
-    EVS1 hatte noch den veralteten zweiten Netzwerknamen POST, den auch ein anderer Computer verwendete.
+    Die Systemaufsicht war vom veralteten zweiten Netzwerknamen POST abhängig, den auch ein anderer Computer
+    verwendete.
   hang: Auf NODE1 reagierte Windows nicht mehr.
   cords: Beide Stromkabel von NODE1 waren abgezogen.
   shut-down: NODE1 war heruntergefahren worden.
@@ -141,12 +142,13 @@ causes:
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Offline schalten“.
+      - Entfernen Sie in den Eigenschaften von EVS1 System Attendant die Abhängigkeit von EVS1 Old Name.
       - Löschen Sie die Ressource EVS1 Old Name.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
     takeaway: >-
-      Standardmäßig legt jede Ressource, die wiederholt ausfällt, ihre ganze Gruppe lahm. Löschen Sie
+      Eine Ressource startet erst, wenn alle ihre Abhängigkeiten online sind. Löschen Sie Abhängigkeiten und
       Ressourcen, die Sie nicht mehr benötigen.
     question: Welche Ressource ist zuerst ausgefallen, und was wurde unmittelbar davor protokolliert?
   hang:

@@ -45,7 +45,9 @@ twists:
     10.1.0.11.
   hidden-disk: >-
     LUN masking on the storage array restricted disk 2 to NODE1, so NODE2 could not access Disk S.
-  second-name: EVS1 had a second, obsolete network name, POST, that conflicted with another computer.
+  second-name: >-
+    The System Attendant depended on a second, obsolete network name, POST, that conflicted with another
+    computer.
   hang: Windows stopped responding on NODE1.
   cords: Both power cables were unplugged from NODE1.
   shut-down: NODE1 had been shut down.
@@ -108,11 +110,12 @@ causes:
   second-name:
     fix:
       - In Cluster Administrator, right-click the EVS1 group and select “Take Offline”.
+      - In the properties of EVS1 System Attendant, remove the dependency on EVS1 Old Name.
       - Delete the EVS1 Old Name resource.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
-      By default, any resource that keeps failing takes its whole group down. Delete resources that you no
-      longer need.
+      A resource cannot start until everything that it depends on is online. Delete the dependencies and
+      resources that you no longer need.
     question: Which resource failed first, and what was logged just before it failed?
   hang:
     fix:

@@ -294,3 +294,14 @@ cases:
       - move: { group: EVS1, to: A }
       - within: { time: 4m, expect: { group: EVS1, state: Online, owner: A } }
       - *allHaveMail
+
+  - id: E-22-a-second-name-without-dependents-does-not-interrupt-mail
+    cites: [E-22]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100 }] }
+    steps:
+      - create: { resource: { name: IP2, type: IP Address }, group: EVS1 }
+      - create: { resource: { name: POST, type: Network Name, dependsOn: [IP2] }, group: EVS1 }
+      - always: { for: 5m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+      - expect: { resource: POST, state: Offline }
+      - offline: { resource: Name (EVS1) }
+      - within: { time: 5m, expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }

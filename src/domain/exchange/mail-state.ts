@@ -4,14 +4,14 @@ import { listDirectDependents, listGroupResources } from '../cluster/resources/r
 import { resourceState } from '../cluster/states.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { EvsId } from '../core/ids.ts';
-import { memoizeByIdentity } from '../core/tables.ts';
+import { memoizeByIdentity, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import { isKeptDismounted } from './databases/store-state.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
-/** The resource types that must be online for users to access their mailboxes (E-22, impact 1). */
+/** The types of the resources on which users rely to access their mailboxes (E-22, impact 1). */
 const requiredResourceTypes: readonly string[] = [
   'IP Address',
   'Network Name',
@@ -44,6 +44,16 @@ function isUnusedDisk(
 }
 
 /**
+ * Whether users can do without a resource that is not online. An address or a second name matters only through its
+ * dependents, which are then offline too.
+ */
+function isDispensable(world: World, evs: ExchangeVirtualServer, resource: Resource): boolean {
+  const { resourceType, parameters } = resource;
+  if (resourceType === 'Network Name') return !sameName(parameters.networkName ?? '', evs.name);
+  return resourceType === 'IP Address' || isUnusedDisk(world, evs, resource);
+}
+
+/**
  * Returns `up` if the EVS can serve mailboxes: its node is operational, its required resources are online,
  * its store is responding (F-10), and its address is reachable.
  */
@@ -54,7 +64,11 @@ export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
   const needed = selectRequired(listGroupResources(world, group));
   const stores = needed.filter(isInformationStore);
   if (stores.length === 0 || stores.some(({ ailment }) => ailment?.kind === 'hung')) return 'down';
-  if (needed.some((one) => resourceState(world, one.id) !== 'Online' && !isUnusedDisk(world, row, one)))
+  const online = needed.filter(({ id }) => resourceState(world, id) === 'Online');
+  if (
+    online.length < needed.length &&
+    needed.some((one) => !online.includes(one) && !isDispensable(world, row, one))
+  )
     return 'down';
-  return needed.some((resource) => isAddressReachableByUsers(world, resource, group.owner)) ? 'up' : 'down';
+  return online.some((resource) => isAddressReachableByUsers(world, resource, group.owner)) ? 'up' : 'down';
 }
