@@ -2,6 +2,7 @@ export { invariant } from './assert.ts';
 export { editDistance, findClosestMatch } from './closest-match.ts';
 export { maskCodeSpans, splitCodeSpans, toPlainText } from './code-spans.ts';
 export { exhaust } from './exhaust.ts';
+export { groupBy } from './group-by.ts';
 export { hashOf, IncrementalHasher, serializeCached, serializeCanonical } from './hash.ts';
 export { isRecord } from './is-record.ts';
 export type { Actor, CommandLogEntry } from './log.ts';

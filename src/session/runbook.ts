@@ -19,7 +19,7 @@ import {
   rows,
   STORAGE_ACCOUNT_NAME,
 } from '#domain/selectors';
-import { hours } from '#kernel';
+import { groupBy, hours } from '#kernel';
 import { listAcceptedEntries } from './counterfactual/replay-without.ts';
 import type { CommandPlace } from './guides/guide.ts';
 import { getUsualPlace } from './guides/guides.ts';
@@ -252,8 +252,9 @@ export function createRunbook(session: Session): Runbook {
   const world = finishWork(worldToScriptTarget(present));
   const events = world.events.slice(start.events.length);
   const happenings = listHappenings(session, events);
+  const happeningsByKey = groupBy(happenings, ({ key }) => key);
   const findCause = (cause: Cause, at: number) =>
-    happenings.findLast(({ key, entry }) => key === toKey(cause) && entry.at <= at);
+    happeningsByKey.get(toKey(cause))?.findLast(({ entry }) => entry.at <= at);
   const intervals = listIntervals(start, world);
   const existing = intervals.filter(
     (one) => findCause(one.cause, one.from) === undefined && isSinceStart(start, intervals, one),
@@ -262,19 +263,15 @@ export function createRunbook(session: Session): Runbook {
   // Anything else that has no listed cause belongs to the latest entry before it.
   const findOwner = (cause: Cause, at: number) =>
     findCause(cause, at) ?? happenings.findLast(({ entry }) => entry.at <= at) ?? happenings[0];
+  const eventsByOwner = groupBy(
+    events.filter(({ severity, type }) => severity !== 'debug' && !NO_RESULT.test(type)),
+    ({ cause, at }) => findOwner(cause, at),
+  );
+  const addedByOwner = groupBy(added, ({ cause, from }) => findOwner(cause, from));
   const entries = happenings.map((happening, index): RunbookEntry => {
-    const caused = events.filter(
-      (event) =>
-        toKey(event.cause) === happening.key &&
-        event.severity !== 'debug' &&
-        !NO_RESULT.test(event.type) &&
-        findOwner(event.cause, event.at) === happening,
-    );
+    const caused = (eventsByOwner.get(happening) ?? []).filter(({ cause }) => toKey(cause) === happening.key);
     const results = selectResults(caused);
-    const interruptions = sumInterruptions(
-      world,
-      added.filter(({ cause, from }) => findOwner(cause, from) === happening),
-    );
+    const interruptions = sumInterruptions(world, addedByOwner.get(happening) ?? []);
     const entry = { ...happening.entry, results, interruptions };
     if (entry.kind !== 'step') return entry;
     const after = happenings.slice(index + 1).find(({ before }) => before)?.before ?? world;

@@ -351,5 +351,10 @@ it('a new instructor sees only their own course, changes its retention, and expo
   await page.getByText('They are kept until you delete them.').waitFor();
   await page.keyboard.press('Enter');
   await page.getByText(expiry ?? '').waitFor({ state: 'detached' });
+
+  await page.goto(`${server.url}/#/trainer/${course.record.id}/grades`);
+  await page.getByLabel('Trainees (page 1 of 75)').selectOption({ label: 'C 960 – C 999' });
+  await page.getByRole('rowheader', { name: /^C 999/ }).waitFor();
+  expect(await page.getByRole('rowheader').count()).toBe(40);
   expect(pageProblems(page)).toEqual([]);
 });

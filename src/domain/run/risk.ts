@@ -8,7 +8,7 @@ import { countVotesAboveMajority } from '../cluster/membership/quorum-votes.ts';
 import { listGroupPossibleOwners, listGroupResources } from '../cluster/resources/resources.ts';
 import { nodeState } from '../cluster/states.ts';
 import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
-import type { DiskId, NodeId } from '../core/ids.ts';
+import type { DeviceId, DiskId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
@@ -91,15 +91,13 @@ function lacksFailoverTarget(world: World, service: ScoredService): boolean {
  */
 function lacksRedundantPath(world: World): boolean {
   const quorum = quorumDisk(world);
+  const hasTwoPorts = (device?: DeviceId) =>
+    device !== undefined && fcAndScsiPorts(world, device).length >= 2;
+  const dualPortNodes = listClusterNodes(world).filter(({ device }) => hasTwoPorts(device));
+  if (dualPortNodes.length === 0) return false;
   const hasSinglePath = (disk: DiskId, nodes: readonly NodeId[]): boolean =>
-    listClusterNodes(world).some((node) => {
-      if (!nodes.includes(node.id)) return false;
-      const array = world.entities.disk[disk]?.array;
-      const portCounts = [node.device, array].map((id) =>
-        id === undefined ? 0 : fcAndScsiPorts(world, id).length,
-      );
-      return Math.min(...portCounts) >= 2 && storagePathCount(world, node.id, disk) < 2;
-    });
+    hasTwoPorts(world.entities.disk[disk]?.array) &&
+    dualPortNodes.some(({ id }) => nodes.includes(id) && storagePathCount(world, id, disk) < 2);
   const allNodes = listClusterNodes(world).map(({ id }) => id);
   if (quorum !== undefined && hasSinglePath(quorum, allNodes)) return true;
   return listScoredServices(world).some((service) => {

@@ -1,7 +1,7 @@
 import type { DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
 import { resourceState } from '../core/resource-state.ts';
-import { type Row, rows } from '../core/tables.ts';
-import type { World } from '../core/world.ts';
+import { memoizeByIdentity, type Row, rows } from '../core/tables.ts';
+import type { Entities, World } from '../core/world.ts';
 import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import { listCurrentArrays } from '../hardware/mirrors.ts';
 import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
@@ -12,13 +12,16 @@ import { findIscsiTarget, iscsiPathCount, listReachableArrayPortals } from './is
 import { isWindowsResponsive } from './network.ts';
 import type { ComputerNode } from './world.ts';
 
+const storagePortsOf = memoizeByIdentity((table: Entities['port']) =>
+  memoizeByIdentity((ports: readonly PortId[]) =>
+    ports.filter((id) => table[id]?.portKind === 'fc' || table[id]?.portKind === 'scsi'),
+  ),
+);
+
 /** Returns a device's Fibre Channel and SCSI ports. */
-export function fcAndScsiPorts(world: World, device: DeviceId): readonly PortId[] {
-  const ports = world.entities.device[device]?.ports ?? [];
-  return ports.filter((id) => {
-    const kind = world.entities.port[id]?.portKind;
-    return kind === 'fc' || kind === 'scsi';
-  });
+export function fcAndScsiPorts({ entities }: World, device: DeviceId): readonly PortId[] {
+  const row = entities.device[device];
+  return row === undefined ? [] : storagePortsOf(entities.port)(row.ports);
 }
 
 /** Counts the independent working paths from a server to a disk. Returns 0 if it is unreachable (L-64). */

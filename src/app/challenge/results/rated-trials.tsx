@@ -20,6 +20,7 @@ export function RatedTrials(props: {
 }) {
   const { t } = useTranslation('design-results');
   const [state, setState] = useState('');
+  const [showsHarmless, setShowsHarmless] = useState(false);
   const trials = filterByState(props.trials, state);
   const harmful = listHarmfulTrials(trials);
   const harmless = trials.filter(({ outages }) => outages.length === 0);
@@ -45,9 +46,9 @@ export function RatedTrials(props: {
       <StateFilter trials={props.trials} value={state} onChange={setState} />
       {harmful.length > 0 && <FailureTable {...table} trials={harmful} />}
       {harmless.length > 0 && (
-        <details>
+        <details open={showsHarmless} onToggle={({ currentTarget }) => setShowsHarmless(currentTarget.open)}>
           <summary>{t('trials.harmless', { count: harmless.length })}</summary>
-          <FailureTable {...table} trials={harmless} />
+          {showsHarmless && <FailureTable {...table} trials={harmless} />}
         </details>
       )}
     </div>

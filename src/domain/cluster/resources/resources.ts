@@ -33,10 +33,15 @@ export function listDirectDependents(world: World, id: ResourceId): readonly Res
   return byDependency(world.entities.resource).get(id) ?? [];
 }
 
+const commonOwnersOf = memoizeByIdentity((resources: readonly Resource[]) =>
+  memoizeByIdentity((nodes: ReturnType<typeof listClusterNodes>): readonly NodeId[] =>
+    nodes
+      .map(({ id }) => id)
+      .filter((id) => resources.every(({ possibleOwners }) => possibleOwners.includes(id))),
+  ),
+);
+
 /** Returns the nodes that are possible owners of every resource in the group. */
 export function listGroupPossibleOwners(world: World, group: Group): readonly NodeId[] {
-  const resources = listGroupResources(world, group);
-  return listClusterNodes(world)
-    .map((node) => node.id)
-    .filter((node) => resources.every((resource) => resource.possibleOwners.includes(node)));
+  return commonOwnersOf(listGroupResources(world, group))(listClusterNodes(world));
 }

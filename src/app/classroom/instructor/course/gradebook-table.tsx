@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Gradebook, GradebookRow } from '#classroom';
 import { Card } from '../../../shell/controls/card.tsx';
 import { DialogCloseActions, ModalDialog } from '../../../shell/controls/dialog.tsx';
+import { SelectField } from '../../../shell/controls/field.tsx';
 import { RowButton } from '../../trainee/activity-item.tsx';
 import { type NamedActivity, withNames } from '../../trainee/activity-text.ts';
 import { describeWeight, formatTotal } from '../../trainee/grade-text.ts';
@@ -16,10 +17,14 @@ interface GradebookTableProps extends Pick<Gradebook, 'activities' | 'rows'> {
   readonly send: SendChange;
 }
 
+/** A long course has more than 80 activities, and drawing them for 300 trainees would take seconds. */
+const PAGE_SIZE = 40;
+
 /** Lists the trainees' results by activity. A cell opens its attempts, and each attempt opens its replay. */
 export const GradebookTable = memo(function GradebookTable(props: GradebookTableProps) {
   const { courseId, activities, rows, send } = props;
   const { t } = useTranslation('courses');
+  const [selected, select] = useState('0');
   if (rows.length === 0)
     return (
       <Card as="p" className="class-empty">
@@ -27,28 +32,47 @@ export const GradebookTable = memo(function GradebookTable(props: GradebookTable
       </Card>
     );
   const named = withNames(activities);
+  const sorted = sortByName(rows);
+  const pages = Array.from({ length: Math.ceil(sorted.length / PAGE_SIZE) }, (_, index) =>
+    sorted.slice(index * PAGE_SIZE, (index + 1) * PAGE_SIZE),
+  );
+  const shown = Math.min(Number(selected), pages.length - 1);
   return (
-    <Card as="section" className="desk-scroll" aria-labelledby="gradebook">
-      <table className="desk-table gradebook">
-        <thead>
-          <tr>
-            <th scope="col">{t('column.name')}</th>
-            <th scope="col">{t('gradebook.total')}</th>
-            {named.map((activity) => (
-              <th key={activity.id} scope="col">
-                {activity.name}
-                <small>{describeWeight(activity)}</small>
-              </th>
+    <>
+      {pages.length > 1 && (
+        <SelectField
+          label={t('gradebook.page', { number: shown + 1, all: pages.length })}
+          isInline
+          value={String(shown)}
+          options={pages.map((page, index) => ({
+            id: String(index),
+            label: `${page[0]?.name} – ${page.at(-1)?.name}`,
+          }))}
+          onChange={select}
+        />
+      )}
+      <Card as="section" className="desk-scroll" aria-labelledby="gradebook">
+        <table className="desk-table gradebook">
+          <thead>
+            <tr>
+              <th scope="col">{t('column.name')}</th>
+              <th scope="col">{t('gradebook.total')}</th>
+              {named.map((activity) => (
+                <th key={activity.id} scope="col">
+                  {activity.name}
+                  <small>{describeWeight(activity)}</small>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {pages[shown]?.map((row) => (
+              <TraineeRow key={row.id} courseId={courseId} row={row} activities={named} send={send} />
             ))}
-          </tr>
-        </thead>
-        <tbody>
-          {sortByName(rows).map((row) => (
-            <TraineeRow key={row.id} courseId={courseId} row={row} activities={named} send={send} />
-          ))}
-        </tbody>
-      </table>
-    </Card>
+          </tbody>
+        </table>
+      </Card>
+    </>
   );
 });
 

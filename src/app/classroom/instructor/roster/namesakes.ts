@@ -1,16 +1,7 @@
 import { toNameKey, traineeDetailFields, withNameNumber } from '#classroom';
+import { groupBy } from '#kernel';
 import type { NamedDetails } from './roster-details.ts';
 import type { RosterRow } from './roster-rows.ts';
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item)) ?? [];
-    group.push(item);
-    groups.set(keyOf(item), group);
-  }
-  return groups;
-}
 
 /** Numbers the rows that have one name but describe different people, or gives them the names that they have. */
 function separate(
