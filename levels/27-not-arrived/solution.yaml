@@ -31,7 +31,7 @@ steps:
   - { for: hidden-disk, do: { type: setLunMask, disk: 2, nodes: null } }
   - for: second-name
     patience: 5m
-    do: { type: setResourceProperties, resource: EVS1 System Attendant, removeDependency: [EVS1 Old Name] }
+    do: { type: setResourceProperties, resource: EVS1 System Attendant, dependsOn: [EVS1 Network Name, "Disk S:"] }
   - { for: second-name, do: { type: deleteResource, resource: EVS1 Old Name } }
   - { name: online, patience: 5m, do: { type: onlineGroup, group: EVS1 } }
   # Clearing the requirement is a workaround. The DNS server still needs repair.

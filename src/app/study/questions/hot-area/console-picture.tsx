@@ -47,6 +47,7 @@ export function ConsolePicture({ screen, options = [], widthPx, onDrawn }: Pictu
     let isActive = true;
     // React Aria closes a menu when the page scrolls.
     const holdScroll = (event: Event) => event.stopImmediatePropagation();
+    const release = () => window.removeEventListener('scroll', holdScroll, true);
     window.addEventListener('scroll', holdScroll, true);
     prepareHotspots(root.current, menus.current, options, screen)
       .then((spots) => {
@@ -55,9 +56,10 @@ export function ConsolePicture({ screen, options = [], widthPx, onDrawn }: Pictu
         setDrawn(true);
       })
       .catch((error: unknown) => isActive && setProblem(error as Error))
-      .finally(() => window.removeEventListener('scroll', holdScroll, true));
+      .finally(release);
     return () => {
       isActive = false;
+      release();
       onDrawn?.([]);
     };
   }, [session]);
