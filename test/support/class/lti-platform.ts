@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { text } from 'node:stream/consumers';
 import {
   createLocalJWKSet,
   exportJWK,
@@ -33,12 +34,6 @@ export interface LaunchOverrides {
 }
 
 const signingKeys = { own: generateKeyPair('RS256'), other: generateKeyPair('RS256') };
-
-const readBody = async (request: IncomingMessage): Promise<string> => {
-  let text = '';
-  for await (const part of request) text += String(part);
-  return text;
-};
 
 /** A mock LMS on the loopback address that implements LTI 1.3 and Assignment and Grade Services 2.0. */
 export class LtiPlatform {
@@ -205,7 +200,7 @@ export class LtiPlatform {
     if (pathname === '/configuration' || pathname === '/register') {
       reply(...(await this.handleRegistration(request)));
     } else if (pathname === '/selection') {
-      const jwt = new URLSearchParams(await readBody(request)).get('JWT') ?? '';
+      const jwt = new URLSearchParams(await text(request)).get('JWT') ?? '';
       this.selections.push(await this.verifyToolMessage(jwt, this.url, 'nonce'));
       response.writeHead(200, { 'content-type': 'text/html' }).end('<title>Course</title>Content added');
     } else if (pathname === '/course') {
@@ -231,7 +226,7 @@ export class LtiPlatform {
       const page = `<nav>${'Home '.repeat(200)}</nav><p class="errormessage">The keyset URL is blocked</p>`;
       response.writeHead(404, { 'content-type': 'text/html' }).end(page);
     } else if (pathname === this.tokenPath) {
-      await this.checkAssertion(new URLSearchParams(await readBody(request)));
+      await this.checkAssertion(new URLSearchParams(await text(request)));
       reply(200, { access_token: `token-${randomUUID()}`, token_type: 'Bearer', expires_in: 3600 });
     } else if (/^\/items\/[^/]+\/scores$/.test(pathname) && searchParams.get('type') === '3') {
       const { authorization = '', 'content-type': type } = request.headers;
@@ -241,7 +236,7 @@ export class LtiPlatform {
         this.rejectionCount += 1;
         reply(this.rejectionStatus, {});
       } else {
-        reply(...this.recordScore(pathname.split('/')[2] ?? '', JSON.parse(await readBody(request))));
+        reply(...this.recordScore(pathname.split('/')[2] ?? '', JSON.parse(await text(request))));
       }
     } else reply(404, {});
   }
@@ -262,7 +257,7 @@ export class LtiPlatform {
     const registration = { issuer: this.url, registration_endpoint: `${this.url}/register` };
     if (request.method === 'GET') return [200, { ...endpoints, ...registration, ...this.configuration }];
     if (request.headers.authorization !== `Bearer ${REGISTRATION_TOKEN}`) return [401, 'invalid token'];
-    this.registrations.push(JSON.parse(await readBody(request)));
+    this.registrations.push(JSON.parse(await text(request)));
     return [200, { client_id: this.clientId }];
   }
 

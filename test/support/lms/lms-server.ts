@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 import { unzipSync } from 'fflate';
 
 const API = {
@@ -35,7 +36,12 @@ export class LmsServer {
   readonly missing: string[] = [];
   private readonly files: Readonly<Record<string, Uint8Array>>;
   private readonly version: keyof typeof API;
-  private readonly server = createServer((request, response) => void this.handleRequest(request, response));
+  private readonly server = createServer((request, response) => {
+    this.handleRequest(request, response).catch((error: unknown) => {
+      // A page that closes during a commit sends only part of it, and an LMS stores none of that.
+      if (!request.readableAborted) throw error;
+    });
+  });
 
   constructor(zip: Uint8Array, version: keyof typeof API) {
     this.files = unzipSync(zip);
@@ -58,9 +64,7 @@ export class LmsServer {
   private async handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = (request.url ?? '/').replace(/[?#].*/, '');
     if (request.method === 'POST') {
-      const chunks: Buffer[] = [];
-      for await (const chunk of request) chunks.push(chunk as Buffer);
-      const sent = JSON.parse(Buffer.concat(chunks).toString()) as unknown;
+      const sent = await json(request);
       if (path === '/error') this.errors.push(sent);
       else if (this.isDown) return void response.writeHead(503).end();
       else this.stored = sent as StoredScormData;
