@@ -113,7 +113,7 @@ export async function runValidateQuestionsCommand(
 /** Reads the specified files, or all built-in and custom question files if there are none. */
 function readQuestions(
   files: readonly string[],
-  { data, only = '' }: ValidateQuestionsOptions,
+  { data, only }: ValidateQuestionsOptions,
   objectives: readonly ExamObjective[],
 ): ReadResult<readonly SelectedQuestion[]> {
   const builtIn = new Map<string, QuestionOrigin>([
@@ -121,13 +121,13 @@ function readQuestions(
     ...formNames.map((form) => [getFormFile(form), 'parallelForm'] as const),
     ...listRetiredQuestionFiles().map((path) => [path, 'retired'] as const),
   ]);
-  const all = [
-    ...[...builtIn.keys()].filter((path) => readFileSync(path).includes(only)),
+  const listAll = () => [
+    ...[...builtIn.keys()].filter((path) => only === undefined || readFileSync(path).includes(only)),
     ...(data === undefined ? [] : listCustomQuestionFiles(data)),
   ];
   const questions: SelectedQuestion[] = [];
   const errors: LevelError[] = [];
-  for (const path of files.length > 0 ? files : all) {
+  for (const path of files.length > 0 ? files : listAll()) {
     const origin = builtIn.get(resolve(path)) ?? 'custom';
     const read = readQuestionFile(path, origin === 'parallelForm' ? listModuleObjectives() : objectives);
     if (read.ok)

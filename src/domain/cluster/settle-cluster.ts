@@ -148,6 +148,7 @@ export function settleCluster(tx: Tx): void {
     settleWitness(tx);
   }
   if (listAgreedMemberIds(tx.world).length > 0) {
+    // The quorum depends on paths and votes, not on the state of a resource or group.
     if (!tx.changedOnlyCharts('resource', 'group')) settleQuorum(tx);
     settleHealth(tx);
   }

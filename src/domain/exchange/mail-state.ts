@@ -65,10 +65,6 @@ export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
   const stores = needed.filter(isInformationStore);
   if (stores.length === 0 || stores.some(({ ailment }) => ailment?.kind === 'hung')) return 'down';
   const online = needed.filter(({ id }) => resourceState(world, id) === 'Online');
-  if (
-    online.length < needed.length &&
-    needed.some((one) => !online.includes(one) && !isDispensable(world, row, one))
-  )
-    return 'down';
+  if (needed.some((one) => !online.includes(one) && !isDispensable(world, row, one))) return 'down';
   return online.some((resource) => isAddressReachableByUsers(world, resource, group.owner)) ? 'up' : 'down';
 }

@@ -1,5 +1,6 @@
 import type { DomainEvent, DomainEventType, DowntimeKind, World } from '#domain';
 import { eventsSinceRunStart, isModeCommand } from '#domain/selectors';
+import { groupBy } from '#kernel';
 
 /** The timeline's rows, from top to bottom. The last row shows the reference solution. */
 export const timelineLaneIds = ['fault', 'action', 'users', 'cluster', 'reference'] as const;
@@ -182,9 +183,7 @@ export const withManualRecoveries = (
  */
 export function sumOutages(outages: readonly Outage[]): readonly Outage[] {
   const times = [...new Set(outages.flatMap(({ fromMs, toMs }) => [fromMs, toMs]))].toSorted((a, b) => a - b);
-  const startingAt = new Map<number, Outage[]>();
-  for (const outage of outages)
-    startingAt.set(outage.fromMs, [...(startingAt.get(outage.fromMs) ?? []), outage]);
+  const startingAt = groupBy(outages, ({ fromMs }) => fromMs);
   let current: readonly Outage[] = [];
   return times.flatMap((fromMs, index) => {
     current = [...current, ...(startingAt.get(fromMs) ?? [])].filter(({ toMs }) => toMs > fromMs);

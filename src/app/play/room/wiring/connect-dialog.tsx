@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
 import { compatibleCableKinds, evaluatePlugCandidates } from '#domain/selectors';
+import { groupBy } from '#kernel';
 import type { SelectedCableKind } from '#rack/model';
 import { formatPortName } from '#report';
 import type { Session } from '#session';
@@ -52,7 +53,7 @@ export function ConnectCableDialog(props: {
           label={t('wiring.targets')}
           size={10}
           value={target}
-          options={groupByDevice(world, targets).flatMap(([group, ports]) =>
+          options={[...groupBy(targets, (id) => getDeviceName(world, id))].flatMap(([group, ports]) =>
             ports.map((id) => ({ id, label: formatPortName(world, id), group })),
           )}
           onChange={setSelectedPort}
@@ -77,15 +78,7 @@ export function ConnectCableDialog(props: {
   );
 }
 
-function groupByDevice(
-  world: World,
-  ports: readonly PortId[],
-): readonly (readonly [string, readonly PortId[]])[] {
-  const groups = new Map<string, PortId[]>();
-  for (const id of ports) {
-    const port = world.entities.port[id];
-    const device = port === undefined ? '' : (world.entities.device[port.device]?.name ?? '');
-    groups.set(device, [...(groups.get(device) ?? []), id]);
-  }
-  return [...groups];
+function getDeviceName(world: World, id: PortId): string {
+  const port = world.entities.port[id];
+  return port === undefined ? '' : (world.entities.device[port.device]?.name ?? '');
 }
