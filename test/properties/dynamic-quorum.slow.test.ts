@@ -11,7 +11,6 @@ import { RandomRun } from './random-runs.ts';
 import { waitMs } from './random-steps.ts';
 
 const options = { numRuns: Number(process.env['RANDOM_SEQUENCES'] ?? 80), seed: 1 };
-const timeout = 600_000;
 const sizes = fc.integer({ min: 2, max: 6 });
 const witnesses = fc.constantFrom(undefined, 'disk', 'share', 'cloud');
 const networks = ['private', 'public'];
@@ -35,7 +34,9 @@ function partition(nodes: readonly string[], isolated: readonly string[]): reado
 const changes: Readonly<Record<string, (cluster: Cluster, model: QuorumModel, pick: number) => void>> = {
   crash(cluster, model, pick) {
     const nodes = pickSubset(model.poweredOn, pick).slice(-2);
-    cluster.run(...nodes.map(powerLoss));
+    // Waiting nodes can form the cluster as soon as its last member fails, so they lose power first.
+    const waiting = without(nodes, model.members);
+    cluster.run(...[...waiting, ...without(nodes, waiting)].map(powerLoss));
     model.poweredOn = without(model.poweredOn, nodes);
   },
   shutDown(cluster, model, pick) {
@@ -72,9 +73,7 @@ const changes: Readonly<Record<string, (cluster: Cluster, model: QuorumModel, pi
   },
 };
 
-test('WS-1, WS-2, WS-3, WS-10, WS-72: the members and votes match an independent model', {
-  timeout,
-}, async () => {
+test('WS-1, WS-2, WS-3, WS-10, WS-72: the members and votes match an independent model', async () => {
   const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(changes), 'start'), fc.nat(63)), {
     minLength: 4,
     maxLength: 12,
@@ -104,9 +103,7 @@ function checkSingleCluster(before: World, after: World): void {
   expect(without(listRunningNodes(after), listRunningNodes(before))).toEqual([]);
 }
 
-test('WS-81: two sides never run the cluster, however commands and failures overlap', {
-  timeout,
-}, async () => {
+test('WS-81: two sides never run the cluster, however commands and failures overlap', async () => {
   const family = fc.constantFrom('failover', 'failover', 'failover', 'power', 'cables', 'groups', 'fault');
   const steps = fc.array(fc.record({ family, pick: fc.nat(9_999), waitMs }), { minLength: 4, maxLength: 12 });
   const property = fc.property(

@@ -124,3 +124,21 @@ cases:
       - wait: 3m
       - refused: { step: { run: { line: "Start-ClusterNode -ForceQuorum", on: C } } }
       - refused: { step: { run: { line: "Start-ClusterNode -ForceQuorum", on: A } } }
+
+  - id: WS-78-the-witness-starts-on-a-node-that-can-reach-it
+    cites: [WS-78]
+    given:
+      nodes: [A, B, C]
+      quorum: { kind: dynamic, witness: share }
+    steps:
+      - run: (Get-ClusterNode B).NodeWeight = 0
+      - run: Suspend-ClusterNode B
+      - run: Stop-Cluster -Force
+      - wait: 2m
+      - fault: { kind: nic, node: A, network: public }
+      - startService: A
+      - startService: B
+      - wait: 10m
+      - expect: { node: A, state: Up }
+      - expect: { resource: File Share Witness, state: Online }
+      - expect: { group: Cluster Group, owner: B }

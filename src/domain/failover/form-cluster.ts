@@ -2,10 +2,13 @@ import { listWaitingSides, type QuorumSide } from '../cluster/dynamic-quorum/maj
 import { hasLatestConfiguration } from '../cluster/dynamic-quorum/outdated-nodes.ts';
 import {
   findWitnessResource,
+  getCoreGroup,
   getDynamicQuorum,
   patchDynamicQuorum,
 } from '../cluster/dynamic-quorum/state.ts';
 import { hasMajority } from '../cluster/dynamic-quorum/vote-table.ts';
+import { canAccessWitness } from '../cluster/dynamic-quorum/witness-access.ts';
+import { changeGroupOwner } from '../cluster/groups/failover.ts';
 import { nameOf } from '../cluster/membership/start-failures.ts';
 import { clusterServiceChartId } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
@@ -21,8 +24,14 @@ const findStartedWith = (world: World, { nodes }: QuorumSide, mode: StartMode): 
 function claimWitness(tx: Tx, { nodes, holdsWitness }: QuorumSide): void {
   const witness = findWitnessResource(tx.world);
   if (witness === undefined) return;
-  if (holdsWitness && !hasMajority(getDynamicQuorum(tx.world).votes, nodes, false))
+  if (holdsWitness && !hasMajority(getDynamicQuorum(tx.world).votes, nodes, false)) {
     tx.patch('resource', witness.id, { wantOnline: true });
+    // On a node that cannot reach it, the witness would fail and stop the new cluster.
+    const able = nodes.filter((node) => canAccessWitness(tx.world, [node]));
+    const group = getCoreGroup(tx.world);
+    if (able[0] !== undefined && able.length < nodes.length && !able.includes(group.owner))
+      changeGroupOwner(tx, group, able[0]);
+  }
   notifyWitness(tx, holdsWitness ? 'ONLINE' : 'FAIL');
 }
 
