@@ -33,7 +33,7 @@ function explainsDowntime({ report, mistakes }: Debrief): boolean {
 function isLeftByTechnician(run: Session, { seq, weakness }: IntroducedWeakness): boolean {
   return (
     run.log().some((entry) => entry.seq === seq && isRepairCall(entry)) &&
-    exhaust(analyzeRunStepwise(run)).findings.some(({ id }) => id === `weakness.${weakness}`)
+    exhaust(analyzeRunStepwise(run)).findings.some(({ id }) => id.endsWith(`weakness.${weakness}`))
   );
 }
 

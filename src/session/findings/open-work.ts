@@ -8,6 +8,7 @@ import {
   listVisibleMissingParts,
 } from '#domain/selectors';
 import type { ExistingWeakness } from '../counterfactual/counterfactual-types.ts';
+import { isRepairCall } from '../counterfactual/suspect-actions.ts';
 import { getGuide, isEquivalent, isSameAction } from '../guides/guides.ts';
 import { resolveStep } from '../help/open-steps.ts';
 import { isUndoAllowed } from '../help/plan-help.ts';
@@ -89,7 +90,10 @@ function toCandidate(
   const fix = steps.flatMap((index) => way?.advise(index, fact) ?? []);
   const isNeeded = first !== undefined && way?.isNeededToComplete(first);
   // Work that is half done leaves much behind, so that counts only with its origin or its remedy.
-  const isCertain = run.isWon || fact.kind === 'cause' || fact.kind === 'objective';
+  // A call to the technician is such an origin, although it is never blamed.
+  const entry = run.findEntry(seq);
+  const isCertain =
+    run.isWon || fact.kind === 'cause' || fact.kind === 'objective' || (entry && isRepairCall(entry));
   // Something that differs from the solution is wrong only if it has to be changed.
   const reasons = fact.kind === 'conflict' ? [fix] : isCertain ? [] : [[...origin, ...fix]];
   return {
