@@ -735,7 +735,7 @@ export {
   listUnfixedRequiredCauseIds,
 } from './run/incident/incident-state.ts';
 export { isModeCommand } from './run/incident/mode-commands.ts';
-export { listNeglectedCauses } from './run/incident/ordered-repairs.ts';
+export { isRepairOrdered, listNeglectedCauses } from './run/incident/ordered-repairs.ts';
 export { isPossibleCause } from './run/incident/possible-causes.ts';
 export { listLatentDefects } from './run/latent-defects.ts';
 export { listReportedRisks, type RiskReportingMode, riskReportingModes } from './run/monitoring.ts';

@@ -65,7 +65,9 @@ function replayIndependently(session: Session, { together = [], ...first }: Mist
     type === 'command.refused' && at >= 0 ? data.seq : [],
   );
   const faults = listStrikes(end).map(({ fault, at }) => ({ fault, at }));
-  let world = pinFaultsToOccurrences({ ...start, goal: { ...start.goal, objectives: [] } }, faults);
+  // Without objectives and a deadline, the replay lasts as long as the run and its wrap-up.
+  const queue = start.queue.filter(({ event }) => event.type !== 'DEADLINE');
+  let world = pinFaultsToOccurrences({ ...start, queue, goal: { ...start.goal, objectives: [] } }, faults);
   for (const entry of session.log()) {
     const isOmitted = [first, ...together].some(
       ({ command, at }) => command === entry.command && at === entry.at,
@@ -171,7 +173,7 @@ function checkCauses(session: Session): void {
     expect(findings.map(({ cause }) => cause.id).toSorted()).toEqual(expected.map(({ id }) => id).toSorted());
     const ranks = findings.map(({ cause }) => causeRoles.indexOf(cause.role));
     expect(ranks).toEqual(ranks.toSorted());
-    const blocking = findings.filter(({ cause, isUnfixed }) => isUnfixed && cause.isRequired);
+    const blocking = findings.filter((one) => one.isUnfixed && one.cause.isRequired && !one.isRepairOrdered);
     expect(blocking.map(({ cause }) => cause.id).toSorted()).toEqual(
       session.report().unfixedCauses?.toSorted(),
     );

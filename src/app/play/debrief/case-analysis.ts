@@ -2,6 +2,7 @@ import { causeRoles, type Evidence, type IncidentCause, type LocatedClue, type W
 import {
   findPinnedEvent,
   findPinnedLogLine,
+  isRepairOrdered,
   listUnfixedCauses,
   sameName,
   withLocalTimestamps,
@@ -15,6 +16,8 @@ export interface CauseFinding extends CauseText {
   readonly lang: string | undefined;
   readonly cause: IncidentCause;
   readonly isUnfixed: boolean;
+  /** The cause is unfixed, but does not rule out gold, because its repair is on the way. */
+  readonly isRepairOrdered: boolean;
   readonly clues: readonly { readonly clue: LocatedClue; readonly isPinned: boolean }[];
 }
 
@@ -42,6 +45,7 @@ export function analyzeCase(
       lang: text?.lang,
       cause,
       isUnfixed: unfixed.includes(cause),
+      isRepairOrdered: unfixed.includes(cause) && cause.isRequired && isRepairOrdered(world, cause),
       clues: clues
         .filter((clue) => clue.cause === cause.id)
         .map((clue) => ({

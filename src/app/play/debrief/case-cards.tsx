@@ -127,7 +127,8 @@ function CauseItem(props: {
       : t(wasLatent ? 'causes.tookEffect' : 'causes.occurred', {
           time: formatSimulatedClock(world, occurredAt),
         }),
-    finding.isUnfixed && props.isGold ? t('causes.optional') : null,
+    finding.isRepairOrdered ? t('causes.ordered') : null,
+    finding.isUnfixed && !finding.isRepairOrdered && props.isGold ? t('causes.optional') : null,
   ];
   return (
     <li>

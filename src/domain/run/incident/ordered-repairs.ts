@@ -24,7 +24,8 @@ function isBeingVisited(world: World, cause: IncidentCause): boolean {
   );
 }
 
-function isRepairOrdered(world: World, cause: IncidentCause): boolean {
+/** Whether an unfixed cause needs only time, because the technician or its parts are on the way. */
+export function isRepairOrdered(world: World, cause: IncidentCause): boolean {
   const gaps = listFixGaps(world, cause);
   return isBeingVisited(world, cause) || (gaps.length > 0 && gaps.every((gap) => isPartComing(world, gap)));
 }
