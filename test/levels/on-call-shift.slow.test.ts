@@ -93,6 +93,9 @@ describe('level 49', () => {
   });
 });
 
+const findCause = (session: Session, id: string) =>
+  session.frame().world.goal.incident?.causes.find((cause) => cause.id === id);
+
 const seeds = Array.from({ length: isFullSweep() ? 24 : 1 }, (_, index) => index + 1);
 
 describe.each(shiftIds.flatMap((id) => seeds.map((seed) => [id, seed] as const)))(
@@ -115,13 +118,14 @@ describe.each(shiftIds.flatMap((id) => seeds.map((seed) => [id, seed] as const))
     });
 
     it('awards silver if the problem that follows from a wrong answer is left, and does not raise par', () => {
-      const right = closeWithCorrectReport(playShift(start()));
-      expect(closeWithCorrectReport(playShift(start(), { answer: 'wrong' }))).toMatchObject({
-        medal: 'silver',
-        unfixedCauses: [PROPOSAL_FAULT],
-        lostUserMs: right.lostUserMs,
-        floorUserMs: right.floorUserMs,
-      });
+      const [right, wrong] = [playShift(start()), playShift(start(), { answer: 'wrong' })];
+      const { lostUserMs, floorUserMs } = closeWithCorrectReport(right);
+      const report = closeWithCorrectReport(wrong);
+      expect(report).toMatchObject({ medal: 'silver', lostUserMs, floorUserMs });
+      // The problem can also block a later repair, as a changed password keeps a restarted node from joining.
+      const struckAt = findCause(wrong, PROPOSAL_FAULT)?.occurredAt ?? expect.fail();
+      const isRepairedLater = (id: string) => (findCause(right, id)?.fixedAt ?? 0) > struckAt;
+      expect(report.unfixedCauses?.filter((id) => !isRepairedLater(id))).toEqual([PROPOSAL_FAULT]);
     });
   },
 );

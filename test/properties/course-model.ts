@@ -189,12 +189,20 @@ export class CourseModel {
     else if ('who' in step) await this.act(step);
   }
 
-  /** Submits the reports for which closed labs are waiting, because their grace periods take minutes. */
-  async submitDueReports(): Promise<void> {
-    for (const who of NAMES)
-      for (const lab of [SOLO, TEAM])
-        if ((await this.trainees[who].progress()).trainee.cells[lab]?.reportDueAt !== undefined)
-          await this.act({ kind: 'work', who, lab, until: 'done' });
+  /**
+   * Submits the reports for which closed labs are waiting, because their grace periods take minutes. Returns the
+   * teammates who have an extension, and for whom the team's report is therefore new work.
+   */
+  async submitDueReports(): Promise<readonly Name[]> {
+    const listDue = async (lab: number) => {
+      const pages = await Promise.all(NAMES.map((who) => this.trainees[who].progress()));
+      return NAMES.filter((_, index) => pages[index]?.trainee.cells[lab]?.reportDueAt !== undefined);
+    };
+    for (const who of await listDue(SOLO)) await this.act({ kind: 'work', who, lab: SOLO, until: 'done' });
+    const due = await listDue(TEAM);
+    if (due[0] === undefined) return [];
+    await this.act({ kind: 'work', who: due[0], lab: TEAM, until: 'done' });
+    return NAMES.filter((who) => !due.includes(who));
   }
 
   close(): void {

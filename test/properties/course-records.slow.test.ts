@@ -46,11 +46,16 @@ const waitForGradebook = (record: ClassRecord): Promise<Gradebook> =>
 const listPending = (views: Record<string, Statements>) =>
   Object.values(views).flatMap((view) => Object.keys(view).filter((subject) => view[subject] === PENDING));
 
-function expectAgreement(views: Record<string, Statements>, records: Statements): void {
+/** `outdated` lists the beginnings of the subjects that work has changed since the views were read. */
+function expectAgreement(
+  views: Record<string, Statements>,
+  records: Statements,
+  outdated: readonly string[] = [],
+): void {
+  const isFinal = ([subject, value]: readonly [string, string]) =>
+    value !== PENDING && !outdated.some((start) => subject.startsWith(start));
   for (const [name, view] of Object.entries(views))
-    expect(records, name).toMatchObject(
-      Object.fromEntries(Object.entries(view).filter(([, value]) => value !== PENDING)),
-    );
+    expect(records, name).toMatchObject(Object.fromEntries(Object.entries(view).filter(isFinal)));
 }
 
 /** Checks that each recorded attempt has figures that the trainee's browser had at its end or at a deadline. */
@@ -73,14 +78,16 @@ let pendingStatements = 0;
 async function look(model: CourseModel): Promise<Gradebook> {
   const early = await readViews(server.url, instructor, model);
   verifier.release();
-  await model.submitDueReports();
+  const advanced = await model.submitDueReports();
+  const outdated = advanced.flatMap((name) => [`${name} ${TEAM} `, `${name} total`]);
   const gradebook = await waitForGradebook(model.course.record);
   const late = await vi.waitFor(async () => {
     const views = await readViews(server.url, instructor, model);
     expect(listPending(views)).toEqual([]);
     return views;
   }, POLL);
-  for (const views of [early, late]) expectAgreement(views, readRecords(gradebook));
+  expectAgreement(early, readRecords(gradebook), outdated);
+  expectAgreement(late, readRecords(gradebook));
   expectTrueFigures(gradebook, model);
   pendingStatements += listPending(early).length;
   return gradebook;
@@ -121,11 +128,18 @@ const EARLY_EXPORT: Step[] = [
   { kind: 'work', who: 'Anna', lab: TEAM, until: 'done' },
 ];
 
+/** A team lab becomes due before its report is written, and one member has an extension. */
+const UNEQUAL_DEADLINES: Step[] = [
+  { kind: 'work', who: 'Ben', lab: TEAM, until: 'nearlyDone' },
+  { kind: 'adjust', who: 'Ben', lab: TEAM, change: 'extension' },
+  { kind: 'makeDue', lab: TEAM },
+];
+
 it('every page and export of a course states the same results, or that they are pending', async () => {
   await fc.assert(fc.property(fc.array(anyStep, { minLength: 8, maxLength: 24, size: 'max' }), playCourse), {
     seed: 14,
-    numRuns: 1 + COURSES,
-    examples: [[EARLY_EXPORT]],
+    numRuns: 2 + COURSES,
+    examples: [[EARLY_EXPORT], [UNEQUAL_DEADLINES]],
     // Shrinking replays whole courses, so it would take many minutes.
     endOnFailure: true,
   });

@@ -204,6 +204,8 @@ export const MODES: Readonly<Record<string, (run: SoloRun, host: ModeHost) => Pr
     vi.stubGlobal('window', { clusterRoomKeeper: storage });
     vi.stubGlobal('location', { hash: '' });
     vi.stubGlobal('document', { documentElement: { dataset: {} } });
+    // Each import has its own browser, which does not share locks with that of an earlier test.
+    vi.stubGlobal('navigator', { locks: { request: async (_name: string, hold: () => unknown) => hold() } });
     const { importSaveOrProgress: importFile } = await import('../../src/app/game/saves/import-file.ts');
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
