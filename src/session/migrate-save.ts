@@ -2,6 +2,7 @@ import { migrateWorld, type OldWorld, type RulesMigrationPlan } from '#domain';
 import { hashOf, ok } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { continueSession } from './create-session.ts';
+import { canStartLevel, getInitialWorld } from './initial-world.ts';
 import { FIRST_RECORDED_RULES_VERSION, saveToRecordedRun } from './recorded-run.ts';
 import { fail, findInvariantViolation, type OpenResult } from './save-errors.ts';
 import type { SaveFile } from './session-types.ts';
@@ -13,7 +14,8 @@ import type { SaveFile } from './session-types.ts';
 export function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesMigrationPlan): OpenResult {
   const actualHash = hashOf(save.world);
   if (actualHash !== save.hash) return fail('hash', 'world', actualHash);
-  const world = migrateWorld(save.world as unknown as OldWorld, save.simVersion, rules);
+  const findStart = () => (canStartLevel(level, save.seed) ? getInitialWorld(level, save.seed) : null);
+  const world = migrateWorld(save.world as unknown as OldWorld, save.simVersion, rules, findStart);
   if (world === null) return fail('simVersion', 'simVersion', String(save.simVersion));
   const problem = findInvariantViolation(world);
   if (problem !== null) return fail('malformed', 'world', problem);

@@ -46,6 +46,13 @@ describe('a run that began before the handover existed', () => {
     session.submit({ type: 'setGroupProperties', group: 'EVS1', description: 'Mail' });
     expect(listWeaknesses(session)).toEqual([]);
   });
+
+  it('is not charged for restoring a setting with which the level began', async () => {
+    const session = await openSaveOrThrow(readJsonFixture('12/18-back-from-the-floppy.middle.json'));
+    const restore: Command = { type: 'setGroupProperties', group: 'EVS1', failback: { kind: 'immediate' } };
+    expect(session.submit(restore).ok).toBe(true);
+    expect(listWeaknesses(session)).toEqual([]);
+  });
 });
 
 describe('an outage or loss that earlier rules did not charge', () => {

@@ -102,11 +102,20 @@ export const currentRulesMigrationPlan: RulesMigrationPlan = {
   },
 };
 
+/** Returns the world in which a run began, or null if the current rules cannot build it. */
+type FindStart = () => World | null;
+
+/** Opens the handover in the middle of a run. What the level began with never counts, even if it is fixed now. */
+function openLateHandover(world: World, findStart: FindStart): World['goal']['handover'] {
+  const handover = openHandover(world);
+  return { ...handover, inherited: [...handover.inherited, ...(findStart()?.goal.handover.inherited ?? [])] };
+}
+
 /**
  * Records the state in which the current rules find a run, so that they charge nothing that happened before they
  * applied. It follows the last migration, because it evaluates the world with the current engine.
  */
-function applyCurrentRules(migrated: World, saved: SavedGoal, from: number): World {
+function applyCurrentRules(migrated: World, saved: SavedGoal, from: number, findStart: FindStart): World {
   // A run that began before rules version 13 has no handover.
   const { handover }: Partial<World['goal']> = migrated.goal;
   const world = { ...migrated, goal: { ...migrated.goal, handover: handover ?? emptyHandover } };
@@ -115,7 +124,8 @@ function applyCurrentRules(migrated: World, saved: SavedGoal, from: number): Wor
     ...world,
     goal: {
       ...world.goal,
-      handover: handover === undefined ? openHandover(world) : inheritUnrecordedWeaknesses(world),
+      handover:
+        handover === undefined ? openLateHandover(world, findStart) : inheritUnrecordedWeaknesses(world),
       brokenConstraints: listBrokenConstraints(world),
       exemptions: listExemptions(world, saved, from),
     },
@@ -127,6 +137,7 @@ export function migrateWorld(
   world: OldWorld,
   from: number,
   rules: RulesMigrationPlan = currentRulesMigrationPlan,
+  findStart: FindStart = () => null,
 ): World | null {
   let migrated = world;
   for (let version = from; version !== rules.version; version += 1) {
@@ -134,5 +145,5 @@ export function migrateWorld(
     if (step === undefined) return null;
     migrated = { ...step(migrated), simVersion: version + 1 };
   }
-  return applyCurrentRules(migrated as unknown as World, world.goal as SavedGoal, from);
+  return applyCurrentRules(migrated as unknown as World, world.goal as SavedGoal, from, findStart);
 }
