@@ -142,3 +142,15 @@ cases:
       - expect: { node: A, state: Up }
       - expect: { resource: File Share Witness, state: Online }
       - expect: { group: Cluster Group, owner: B }
+
+  - id: WS-75-a-stopping-cluster-accepts-no-change-to-its-votes
+    cites: [WS-75]
+    given:
+      nodes: [A, B, C]
+      quorum: dynamic
+    steps:
+      - shutdown: A
+      - shutdown: B
+      - shutdown: C
+      - refused: { step: { run: (Get-ClusterNode C).NodeWeight = 0 }, code: node.stopping }
+      - refused: { step: { run: 'Set-ClusterQuorum -FileShareWitness \\DC\witness' }, code: node.stopping }
