@@ -14,6 +14,7 @@ import {
 import { hours } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
+  buildYear,
   carelessOperators,
   createSession,
   listReferenceDesigns,
@@ -101,12 +102,14 @@ const briefedThreats: Readonly<Record<string, Readonly<Record<string, number>>>>
   '60-design-for-maintenance': { 'power FEED': 4, 'vendor NODE': 3 },
 };
 
-/** Lists the designs that earn at most bronze in their challenge. */
+/** Lists the designs that can be put into production, but earn at most bronze in their challenge. */
 function listFailingDesigns(challenge: (typeof challenges)[number]) {
   const alternatives = challenge.blunders.filter(
     ({ expect: { medal } }) => medal === 'none' || medal === 'bronze',
   );
-  return listReferenceDesigns({ ...challenge, reference: [], alternatives });
+  return listReferenceDesigns({ ...challenge, reference: [], alternatives }).filter(
+    ({ design }) => buildYear(challenge, design).ok,
+  );
 }
 
 it('every design challenge offers a year', () => {
