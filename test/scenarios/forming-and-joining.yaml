@@ -186,6 +186,18 @@ cases:
       - always: { for: 10m, expect: { node: B, service: Stopped } }
       - run: { line: "cluster node B /forcecleanup", on: B }
 
+  - id: N-28-cleaning-up-stops-a-service-that-is-starting
+    cites: [N-28]
+    given: { nodes: [A, { name: B, state: "off" }] }
+    steps:
+      - evict: B
+      - shutdown: A
+      - powerOn: B
+      - within: { time: 5m, expect: { event: 1009, on: B } }
+      - wait: 62s # the service has been restarted
+      - run: { line: "cluster node B /forcecleanup", on: B }
+      - always: { for: 5m, expect: { node: B, state: Evicted, service: Stopped } }
+
   - id: N-33-the-node-of-a-virtual-server-is-not-evicted
     cites: [N-33, N-29]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: B }] }

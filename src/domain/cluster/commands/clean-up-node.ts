@@ -54,9 +54,9 @@ export const cleanUpNode: CommandSpec<CleanUpNode> = {
   },
   execute(tx, { node }) {
     const row = getNodeByName(tx.world, node);
+    tx.ask(clusterServiceChartId(row.id), { type: 'STOP' });
     if (!row.clusterMember) return tx.patch('node', row.id, { staleConfiguration: false });
     tx.patch('node', row.id, { lacksConfiguration: true, startMode: 'normal', clusterDatabase: undefined });
-    tx.ask(clusterServiceChartId(row.id), { type: 'STOP' });
     if (holdsLastConfiguration(tx.world, row)) dissolveStoppedCluster(tx, row.id);
   },
 };
