@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
+import { getLevelDisclosure } from '#cluster-view';
 import { isWindowsRunning, rows } from '#domain/selectors';
+import { ms } from '#kernel';
 import { createSession, getLevelActivity, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, SCREENSHOT_FOLDER } from '../support/browser.ts';
@@ -71,6 +73,13 @@ function solve(id: string): Session {
   return play(createSession({ level, seed: SEED }), diagnosedSolutionOf(level, SEED));
 }
 
+/** Stops at the solution's last command, or just before it if it ends the run. */
+function nearlySolve(id: string): Session {
+  const solved = solve(id);
+  const { at } = solved.log().at(-1) ?? expect.fail();
+  return solved.fork(ms(Math.min(at, solved.frame().world.now - 1)));
+}
+
 /** Labs of the same kind share their screens, and `current-lab-text.slow.test.ts` checks the text of all. */
 const touredIds = sampleCovering(currentLabIds, (id) => [
   String(getLevelActivity(getBuiltInLevel(id)).hasDiagnosis),
@@ -78,17 +87,14 @@ const touredIds = sampleCovering(currentLabIds, (id) => [
 
 it.each(touredIds)('no screen of %s mentions email, Exchange or a console that it lacks', async (id) => {
   const level = getBuiltInLevel(id);
-  const solved = solve(id);
   const page = await sharedGamePage();
-  const session = getLevelActivity(level).hasDiagnosis
-    ? wrappingUpSession(id, SEED)
-    : solved.fork(solved.log().at(-1)?.at ?? expect.fail());
+  const session = getLevelActivity(level).hasDiagnosis ? wrappingUpSession(id, SEED) : nearlySolve(id);
   await importRun(page, session);
   await checkDialog(page, `${id} briefing`, /^Help$/, 'Briefing');
   await checkDialog(page, `${id} help`, /^Help$/, 'Shortcuts and metrics');
   await checkDialog(page, `${id} technician`, /^Call$/, 'Technician');
   if (getLevelActivity(level).hasDiagnosis) await checkDialog(page, `${id} report`, 'Close incident…');
-  await checkInspector(page, id);
+  if (getLevelDisclosure(level, false).clusterStates) await checkInspector(page, id);
   expect(await page.getByRole('button', { name: /workstation/i }).count()).toBe(0);
   const { world } = session.frame();
   const node = rows(world, 'node').find((one) => isWindowsRunning(world, one.id)) ?? expect.fail();

@@ -66,6 +66,6 @@ if (isFullSweep())
       await page.locator('.verdict-disc[data-medal=gold]').waitFor();
       await proceed(page, setup);
     }
-    expect(labs.map((id) => id.slice(0, 2))).toEqual(['51', '52', '53', '54', '04']);
+    expect(labs.map((id) => id.slice(0, 2))).toEqual(['51', '61', '52', '53', '54', '04']);
     expect(pageProblems(page)).toEqual([]);
   });

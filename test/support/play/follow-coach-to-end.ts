@@ -54,10 +54,13 @@ export async function followCoachToEnd(
     const text = JSON.stringify(view.text);
     if (text !== shown) {
       [changedAt, shown] = [Date.now(), text];
+      // A narration stays, without its prompt, while the wait that it announced is skipped.
+      const remains =
+        steps.at(-1)?.isNarration && steps.at(-1)?.instruction.startsWith(view.text.instruction);
       const step = {
         ...view.text,
         isOnRequest: view.objective === soloObjective,
-        isNarration: view.isNarration,
+        isNarration: view.isNarration || remains === true,
       };
       steps.push(step);
       await options.onStep?.(step, steps.length - 1);
