@@ -20,9 +20,10 @@ import { UpgradedServer } from './upgraded-server.ts';
 
 const loadEngine = async (rules: number) => (await loadArchivedEngine(rules)) ?? expect.fail();
 
-async function openInOwnRelease(path: string): Promise<Session> {
+/** Opens a fixture in the engine of the given rules, or else in the one that saved it. */
+async function openInRelease(path: string, rules?: number): Promise<Session> {
   const save = readJsonFixture<SaveFile>(path);
-  const opened = (await loadEngine(save.simVersion)).openSave(save, () => null);
+  const opened = (await loadEngine(rules ?? save.simVersion)).openSave(save, () => null);
   return opened.ok ? opened.value : expect.fail();
 }
 
@@ -31,7 +32,7 @@ describe('a run that began before the handover existed', () => {
   const listWeaknesses = (session: Session) => listIntroducedWeaknesses(session.frame().world);
 
   it('is charged for a weakness that it introduces after the migration, and continues its command numbers', async () => {
-    const earlier = await openInOwnRelease('12/48-shared-disk.middle.json');
+    const earlier = await openInRelease('12/48-shared-disk.middle.json');
     const session = await openSaveOrThrow(earlier.save());
     session.submit(weaken);
     expect(listWeaknesses(await openSaveOrThrow(session.save()))).toMatchObject([
@@ -40,19 +41,23 @@ describe('a run that began before the handover existed', () => {
   });
 
   it('is not charged for one that it introduced before', async () => {
-    const earlier = await openInOwnRelease('12/48-shared-disk.middle.json');
+    const earlier = await openInRelease('12/48-shared-disk.middle.json');
     expect(earlier.submit(weaken).ok).toBe(true);
     const session = await openSaveOrThrow(earlier.save());
     session.submit({ type: 'setGroupProperties', group: 'EVS1', description: 'Mail' });
     expect(listWeaknesses(session)).toEqual([]);
   });
 
-  it('is not charged for restoring a setting with which the level began', async () => {
-    const session = await openSaveOrThrow(readJsonFixture('12/18-back-from-the-floppy.middle.json'));
-    const restore: Command = { type: 'setGroupProperties', group: 'EVS1', failback: { kind: 'immediate' } };
-    expect(session.submit(restore).ok).toBe(true);
-    expect(listWeaknesses(session)).toEqual([]);
-  });
+  it.each([12, 13, 14, 15])(
+    'is not charged for restoring an initial setting, if last saved under rules %i',
+    async (rules) => {
+      const earlier = await openInRelease('12/18-back-from-the-floppy.middle.json', rules);
+      const session = await openSaveOrThrow(earlier.save());
+      const restore: Command = { type: 'setGroupProperties', group: 'EVS1', failback: { kind: 'immediate' } };
+      expect(session.submit(restore).ok).toBe(true);
+      expect(listWeaknesses(session)).toEqual([]);
+    },
+  );
 });
 
 describe('an outage or loss that earlier rules did not charge', () => {

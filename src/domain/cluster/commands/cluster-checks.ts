@@ -41,7 +41,7 @@ export function checkNodeState(
   return rejectIf(node === undefined || !states.includes(nodeState(world, node.id)), reason, { node: name });
 }
 
-/** A node whose Cluster service is stopping still appears as a member, but accepts no more changes [SIM]. */
+/** A stopping node still appears as a member, but cannot pause, resume, drain or change the quorum [SIM]. */
 export function checkNodeNotStopping(world: World, name: string): CheckResult {
   const node = findNodeByName(world, name);
   const isStopping =
