@@ -25,7 +25,7 @@ const SCORING = [
 const SERVER = ['unit/server/*', 'unit/classroom/*', 'properties/course-records', 'server/*'];
 
 export const SELECTION_POLICY: SelectionPolicy = {
-  budgetSeconds: 480,
+  budgetSeconds: 400,
   rotationSeconds: 60,
   required: [
     'scenarios/scenarios',
