@@ -17,14 +17,15 @@ export const longRunBenchmark: BenchSection = {
   name: 'long',
   run: async () => {
     const level = createIdleLevel(DAYS);
-    moveGroupRepeatedly(createIdleSession(level, 1), MOVES_PER_DAY);
-    const days = Array.from({ length: ROUNDS }, () => {
-      const session = createIdleSession(level, 1);
-      return { session, cpuMs: measureCpuMs(() => moveGroupRepeatedly(session, MOVES_PER_DAY)) };
-    });
-    const dayMs = median(days.map(({ cpuMs }) => cpuMs));
+    timeDay(createIdleSession(level, 1));
     const long = createIdleSession(level, 1);
-    const tenMs = measureCpuMs(() => moveGroupRepeatedly(long, MOVES_PER_DAY * DAYS));
+    let dayMs = 0;
+    let tenMs = 0;
+    // A first day precedes each of the ten, so that changes in the machine's speed affect both figures.
+    for (let day = 0; day < DAYS; day += 1) {
+      dayMs += timeDay(createIdleSession(level, 1)) / DAYS;
+      tenMs += timeDay(long);
+    }
     const growth: Measurement = {
       name: 'Group move every five minutes: ten days vs. one day',
       value: tenMs / dayMs,
@@ -33,7 +34,7 @@ export const longRunBenchmark: BenchSection = {
       sense: 'at most',
       detail: `one day in ${dayMs.toFixed(0)} ms, ten days in ${tenMs.toFixed(0)} ms`,
     };
-    return [growth, measureIncrementalSave(long), measureReplay(level, days.at(-1)?.session ?? long, dayMs)];
+    return [growth, measureIncrementalSave(long), measureReplay(level)];
   },
 };
 
@@ -47,6 +48,8 @@ function moveGroupRepeatedly(session: Session, moves: number): void {
     session.advanceTo(now);
   }
 }
+
+const timeDay = (session: Session): number => measureCpuMs(() => moveGroupRepeatedly(session, MOVES_PER_DAY));
 
 /** The game autosaves frequently, so a save must not serialize unchanged data again. */
 function measureIncrementalSave(session: Session): Measurement {
@@ -70,20 +73,25 @@ function measureIncrementalSave(session: Session): Measurement {
 }
 
 /** Grading a class replays every run, so a replay must not cost much more than the original run. */
-function measureReplay(level: CompiledLevel, session: Session, playedMs: number): Measurement {
-  const save = session.save();
-  const rounds = Array.from({ length: ROUNDS }, () =>
-    measureCpuMs(() => {
+function measureReplay(level: CompiledLevel): Measurement {
+  const rounds = Array.from({ length: ROUNDS }, () => {
+    const session = createIdleSession(level, 1);
+    const played = timeDay(session);
+    const save = session.save();
+    const replayed = measureCpuMs(() => {
       const opened = openSave(save, () => level);
       if (!opened.ok) throw new Error(`Cannot open the save: ${opened.error.code}`);
-    }),
-  );
+    });
+    return { played, replayed };
+  });
+  const playedMs = median(rounds.map(({ played }) => played));
+  const replayedMs = median(rounds.map(({ replayed }) => replayed));
   return {
     name: 'One-day run: replay from a save vs. original run',
-    value: median(rounds) / playedMs,
+    value: median(rounds.map(({ played, replayed }) => replayed / played)),
     unit: 'x',
     limit: 1.5,
     sense: 'at most',
-    detail: `${median(rounds).toFixed(0)} ms vs. ${playedMs.toFixed(0)} ms`,
+    detail: `${replayedMs.toFixed(0)} ms vs. ${playedMs.toFixed(0)} ms`,
   };
 }
