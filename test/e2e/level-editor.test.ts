@@ -57,11 +57,11 @@ async function prepareStart(page: Page): Promise<void> {
   await page.getByText('1 custom setup step runs after the preset.').waitFor();
 }
 
-/** Turns on the second node and waits for the level to be completed. */
+/** Turns on the second node and completes the level. The medal card disappears too soon to wait for. */
 async function win(page: Page): Promise<void> {
   await createPointerDriver(page).pressPower('NODE2');
   await setSpeed(page, '60×');
-  await page.getByText('You completed the level.').first().waitFor();
+  await page.getByRole('heading', { name: 'Level complete' }).waitFor();
 }
 
 test('a new level is created, validated, exported and completed in another browser', async () => {

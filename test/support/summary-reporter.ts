@@ -42,9 +42,12 @@ function describeSlowestFiles(modules: readonly TestModule[]): string[] {
     .map(({ file, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${file}`);
 }
 
+/** Includes the stack, because the message of a timeout does not say which step failed. */
 function describeRetry(test: TestCase): string {
-  const [firstError = 'unknown'] = test.result().errors?.[0]?.message.split('\n') ?? [];
-  return `${nameOf(test)}\n    First error: ${firstError}`;
+  const error = test.result().errors?.[0];
+  const [summary = 'unknown'] = error?.message.split('\n') ?? [];
+  const stack = (error?.stacks ?? []).map(({ file, line }) => `  at ${file}:${line}`);
+  return [nameOf(test), `First error: ${summary}`, ...stack].join('\n    ');
 }
 
 function printList(heading: string, lines: readonly string[]): void {
